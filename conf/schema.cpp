@@ -313,7 +313,7 @@ constexpr std::array keys{
       "The connection's name, unique in the node."},
   key{conn, "account", form::name, 1, 32, restart_child, operate, false,
       [](in o) -> field { return &o.connection->account; },
-      "Connections with the same account share its rate limits."},
+      "The name under which its account is shown. The login says which account that is."},
   key{conn, "auth.method", form::choice, 0, 0, restart_child, owner, false,
       [](in o) -> field { return &o.connection->auth.method; },
       "As for the exchange. A connection with its own `auth` inherits none of the exchange's.",

@@ -41,6 +41,10 @@ std::optional<orders::order_view> view_by_order_id(const orders::kept_ledger& le
 
 } // namespace
 
+std::string trading_pool::account() const {
+  return record ? record->account() : exchange->name + "/" + entry->account;
+}
+
 directory::directory(directory_inputs inputs) : inputs_{std::move(inputs)} {
   for (auto& each : std::exchange(inputs_.exchanges, {})) {
     const auto entries = std::exchange(each.connections, {});
@@ -74,7 +78,7 @@ void directory::refresh() {
     exchanges_.push_back(exchange.config);
     for (const auto& each : exchange.connections)
       if (each.entry->auth.method != conf::auth_method::none)
-        own_connections_.push_back({each.name, each.exchange, each.entry});
+        own_connections_.push_back({each.name, each.exchange, each.entry, inputs_.board->find(each.name)});
   }
   for (const auto& each : cluster_pools_)
     if (std::ranges::none_of(exchanges_, [&each](const auto& known) { return known->name == each.exchange->name; }))
@@ -156,7 +160,7 @@ std::optional<trading_pool> directory::any_login(std::string_view exchange) {
 std::optional<trading_pool> directory::login_of(std::string_view account) {
   refresh();
   for (const auto& each : inputs_.pools ? cluster_pools_ : own_connections_)
-    if (each.exchange->name + "/" + each.entry->account == account)
+    if (each.account() == account)
       return each;
   return std::nullopt;
 }
@@ -190,7 +194,7 @@ std::shared_ptr<session::rate_budget> directory::budget_of(const trading_pool& p
     return depot ? depot->budget_of(pool.name) : nullptr;
   }
   return inputs_.pools->read([&pool](const pool::pool_picture& picture) {
-    const auto* found = pool::row_of(picture.budgets, pool.exchange->name + "/" + pool.entry->account);
+    const auto* found = pool::row_of(picture.budgets, pool.account());
     return found != nullptr ? *found : nullptr;
   });
 }

@@ -28,6 +28,7 @@ class rule_book;
 
 namespace cafnode::session {
 class board;
+class connection_record;
 class depot;
 class rate_budget;
 } // namespace cafnode::session
@@ -39,6 +40,10 @@ struct trading_pool {
   std::string name;
   std::shared_ptr<const conf::exchange_config> exchange;
   std::shared_ptr<const conf::connection_config> entry;
+  std::shared_ptr<const session::connection_record> record{}; // of a node's own connection
+
+  /// With its exchange, as "deribit/main".
+  [[nodiscard]] std::string account() const;
 };
 
 struct directory_inputs {

@@ -135,7 +135,7 @@ std::optional<std::int64_t> status_board::rate_left(const std::string& pool, con
     const auto& pools = inputs_.boards.pools;
     const auto left =
         pools ? pools->read([&](const pool::pool_picture& picture) { return left_of(picture.tables().rates); })
-              : left_of(inputs_.risk.own_rates());
+              : left_of(inputs_.risk.own().rates);
     least = std::min(least.value_or(left), left);
   }
   return least;

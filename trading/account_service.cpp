@@ -62,7 +62,6 @@ void keep_marks_ready(const risk::holdings& held, const risk::mark_source& marks
 
 /// From when on the pool may lack payments; none: it has held no future lately.
 std::optional<std::int64_t> unfunded_since(const risk::pool_holdings& pool, std::int64_t now_ms) {
-  constexpr std::int64_t fee_late_max_ms = 3'600'000; // as far as each reading goes back
   std::optional<std::int64_t> since;
   for (const auto& [holder, row] : pool.profits.rows) {
     const auto* listed = pool.rules_of(holder.first);
@@ -70,26 +69,11 @@ std::optional<std::int64_t> unfunded_since(const risk::pool_holdings& pool, std:
     if (listed != nullptr && listed->kind == "future" && funded_ms != nullptr &&
         (!row.total.size.is_zero() || row.day >= now_ms / risk::day_ms - 1)) {
       const auto from_ms =
-          std::clamp(pool.profits.booked_ms(holder.first, true), *funded_ms - fee_late_max_ms, *funded_ms);
+          std::clamp(pool.profits.booked_ms(holder.first, true), *funded_ms - risk::payment_late_max_ms, *funded_ms);
       since = std::max(std::min(since.value_or(now_ms), from_ms), now_ms - funding_days_max * risk::day_ms);
     }
   }
   return since;
-}
-
-/// Oldest first. A book knows a payment by its instrument, time and kind, so those of one moment become one.
-std::vector<venues::funding_payment> merged_payments(const std::vector<venues::funding_payment>& read) {
-  std::set<std::string> ids;
-  std::map<std::tuple<std::int64_t, std::string, bool>, venues::funding_payment> sums;
-  for (const auto& each : read)
-    if (ids.insert(each.id).second)
-      if (const auto [at, is_new] = sums.try_emplace({each.at_ms, each.instrument, each.is_fee}, each); !is_new)
-        at->second.amount += each.amount;
-  std::vector<venues::funding_payment> all;
-  all.reserve(sums.size());
-  for (auto& [when, each] : sums)
-    all.push_back(std::move(each));
-  return all;
 }
 
 /// In days since 1970; 0: the books are empty.
@@ -348,7 +332,7 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     auto payments = board.take_funding(account);
     std::erase_if(payments, [known_ms = since_ms](const auto& each) { return each.at_ms <= known_ms; });
     report_unknown_words(held, account, payments);
-    payments = merged_payments(payments);
+    std::ranges::sort(payments, {}, &venues::funding_payment::at_ms);
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills(pool::pool_state::fills_kept);
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))

@@ -79,6 +79,7 @@ bool mirror_sizes(risk::holder_sizes& to, const orders::position_table& position
 bool mirror_profits(risk::profit_book& to, const risk::profit_book& from) {
   base::mirror_map(to.funded_ms, from.funded_ms);
   base::mirror_map(to.charged_ms, from.charged_ms);
+  base::mirror_map(to.payments, from.payments);
   base::mirror_map(to.values.contracts, from.values.contracts);
   base::mirror_map(to.values.rates, from.values.rates);
   const bool has_new_prices = base::mirror_map(to.values.prices, from.values.prices);
@@ -326,7 +327,8 @@ void holdings_reader::read_own(copy& into, risk::which_orders which) const {
     const auto wanted = sessions->find(each->name());
     if (!wanted || wanted->entry->auth.method == conf::auth_method::none)
       continue;
-    auto& made = add_pool(each->name(), each->exchange() + "/" + wanted->entry->account);
+    auto& made = add_pool(each->name(), each->account());
+    made.exchange = each->exchange();
     const auto ledger = each->orders();
     made.is_complete = ledger != nullptr;
     made.is_live = each->is_live();

@@ -24,7 +24,7 @@ strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_p
       pools_{std::move(pools)},
       clock_{clock} {
   if (!pools_)
-    risk_->bind_units() = [rules = std::weak_ptr{own_}](const risk::command::bind_units& what) {
+    risk_->own().bind_units = [rules = std::weak_ptr{own_}](const risk::command::bind_units& what) {
       if (const auto alive = rules.lock())
         alive->change(what, [](const session::order_outcome&) {});
     };

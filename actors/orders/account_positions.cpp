@@ -216,6 +216,18 @@ void account_positions::join(const kept_ledger& ledger) {
   write_down(true); // it is one of the account's also when it has no connection any more
 }
 
+void account_positions::leave(const kept_ledger& ledger) {
+  std::erase(ledgers_, &ledger);
+  members_.erase(ledger.name());
+  connections_of_.reset();
+  position_sizes its;
+  add(its, ledger.book().sums());
+  for (auto& [instrument, size] : its)
+    size = -size;
+  check_.take_in(its);
+  write_down(true);
+}
+
 own_positions account_positions::own(detail wanted) const {
   own_positions sum;
   const auto add_ledger = [&](const kept_ledger& kept) {
@@ -399,6 +411,28 @@ std::optional<unknown_trade> account_positions::unknown(const venues::fill_repor
   return unknown_trade{trade.trade_id, change_by(trade), trade.at_ms, whose == owner::will_be_ledger};
 }
 
+void account_positions::note_move(const venues::fill_report& move) {
+  constexpr std::size_t moves_max = 256;
+  if (std::ranges::any_of(moves_, [&move](const auto& known) {
+        return known.trade_id == move.trade_id && known.instrument == move.instrument;
+      }))
+    return;
+  moves_.push_back(move);
+  if (moves_.size() > moves_max)
+    moves_.pop_front();
+}
+
+/// The exchange does not say whether it also lists a move among the trades.
+void account_positions::add_moves(const std::string& instrument) {
+  for (const auto& move : moves_)
+    if (move.instrument == instrument && move.at_ms >= check_.trades_from_ms(instrument) &&
+        std::ranges::none_of(trades_, [&move](const unknown_trade& trade) {
+          return trade.at_ms == move.at_ms && trade.change == change_by(move);
+        }))
+      trades_.insert(std::ranges::upper_bound(trades_, move.at_ms, {}, &unknown_trade::at_ms),
+                     unknown_trade{move.trade_id, change_by(move), move.at_ms});
+}
+
 void account_positions::hand_on_closing(const venues::fill_report& trade) {
   if (is_closing_label(trade.label))
     static_cast<void>(unknown(trade));
@@ -429,6 +463,7 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
   }
   position_finding found;
   const auto ours = own();
+  add_moves(doubted_.back());
   if (is_readable && !page.has_more)
     found = check_.explain(doubted_.back(), std::move(trades_), ours, latest_fill(doubted_.back()));
   write_down(false);

@@ -48,6 +48,9 @@ public:
   /// A ledger of a connection to this account. It stands for as long as the records do.
   void join(const kept_ledger& ledger);
 
+  /// The ledger has turned out to be another account's.
+  void leave(const kept_ledger& ledger);
+
   /// These pools have left the configuration, so no connection hears the fills of their open orders. A single node
   /// gives such fills to their ledgers. In a cluster only an owner may, so there they count as trades by others.
   void set_retired(std::set<std::string, std::less<>> pools) { retired_ = std::move(pools); }
@@ -96,6 +99,9 @@ public:
   /// A trade that a search has come upon goes to the ledger that lacks it, if it closed a position without a master.
   void hand_on_closing(const venues::fill_report& trade);
 
+  /// The stream has told of a position that the exchange has moved without a trade. It explains a difference like one.
+  void note_move(const venues::fill_report& move);
+
   /// True if a trade from the account's stream is of no order of ours, and only for the first connection that hears it.
   [[nodiscard]] bool take_if_foreign(const venues::fill_report& trade);
 
@@ -141,6 +147,7 @@ private:
   bool give_to_retired(const venues::fill_report& trade);
   void rest(base::time_point now);
   void begin_trades();
+  void add_moves(const std::string& instrument);
   void write_down(bool is_due);
 
   std::string name_;
@@ -170,6 +177,7 @@ private:
   std::vector<unknown_trade> trades_;
   std::set<std::pair<std::string, std::string>> seen_; // trades and their orders
   std::deque<std::string> heard_;                      // the latest trades from the stream
+  std::deque<venues::fill_report> moves_;              // the latest
   std::deque<venues::fill_report> to_learn_;
   std::uint64_t learned_ = 0; // the number of the latest of these
 };

@@ -3,6 +3,7 @@
 #include "actors/orders/rollback_check.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "actors/pool/cancel_quota.hpp"
+#include "actors/pool/key_verdict.hpp"
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/exits_only.hpp"
 #include "actors/session/machine_settings.hpp"
@@ -53,6 +54,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
+  judge_account(at_.picture.state, at_.offers, offer_, false, *tenure_);
   tenure_->witness = at_.open_witness(pool_.account);
   tenure_->master = {lease_, at_.inputs.depot.master.way};
   tenure_->forward_fill = at_.forward_fill;

@@ -1,6 +1,7 @@
 #include "actors/pool/key_checker.hpp"
 
 #include "actors/pool/key_verdict.hpp"
+#include "actors/pool/state/verdicts.hpp"
 #include "actors/session/account_request.hpp"
 #include "actors/session/from_config.hpp"
 #include "actors/session/rate_budget.hpp"
@@ -8,8 +9,6 @@
 #include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
-
-#include <set>
 
 namespace cafnode::pool {
 
@@ -102,6 +101,9 @@ void key_checker::settle() {
 
 /// The account of a key has to be known before that key is revoked, or its file replaced.
 void key_checker::tick() {
+  for (const auto& [name, session] : sessions_.all())
+    judge_account(at_.picture.state, at_.offers, session.offer(), unreadable_.contains(session.offer().spec.identity),
+                  *session.tenure());
   if (at_.now() < ask_due_ || !at_.has_lease())
     return;
   std::set<std::uint64_t> asked;
@@ -112,7 +114,9 @@ void key_checker::tick() {
         query.method.empty() || !at_.picture.has_caught_up || !asked.insert(identity).second)
       continue;
     const auto note = [this, identity, market = conf::market_of(one.exchange())](const std::string& account) {
-      if (!at_.tables().accounts.contains(identity) && at_.picture.has_caught_up)
+      if (account.empty())
+        unreadable_.insert(identity);
+      else if (!at_.tables().accounts.contains(identity) && at_.picture.has_caught_up)
         controller_.keeper.write(command::key_proof{identity, in_market(account, market)});
     };
     process::tell_anonymous(one.record->client(),
@@ -120,6 +124,12 @@ void key_checker::tick() {
                                                        post([note, account = std::move(account)] { note(account); });
                                                      }});
   }
+  // A pool with a position takes a key from a changed file only once that is known to be of its account.
+  for (const auto& offer : at_.offers)
+    if (const auto* logged = row_of(at_.tables().pools, offer.spec.name);
+        logged != nullptr && at_.picture.state.live_orders(offer.spec.name) == 0 &&
+        !may_take_key(at_.picture.state, logged->spec, offer.spec.identity) && asked.insert(offer.spec.identity).second)
+      ask({{offer}}, [](const auto&) {});
   ask_pause_ =
       asked.empty() ? base::duration{} : std::clamp<base::duration>(2 * ask_pause_, ask_pause_min, ask_pause_max);
   ask_due_ = at_.now() + ask_pause_;

@@ -6,6 +6,7 @@
 #include "actors/session/login_check.hpp"
 
 #include <list>
+#include <set>
 
 namespace cafnode::pool {
 
@@ -44,6 +45,7 @@ private:
   const keeper_context& at_;
   const tenancy& sessions_;
   std::list<check> checks_;
+  std::set<std::uint64_t> unreadable_; // the identities of keys that may not read their account's ID
   base::time_point ask_due_{};
   base::duration ask_pause_{};
 };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/pool_offer.hpp"
 #include "actors/pool/state/pool_state.hpp"
 
 #include <string>
@@ -11,5 +12,11 @@ namespace cafnode::pool {
 /// not list them, and they would be placed a second time. Pure.
 [[nodiscard]] std::string why_key_is_refused(const pool_state& state, const pool_spec& offer,
                                              const std::string& account);
+
+/// Sets the tenure's doubt about the account of its pool. An account has one name, so two pools have the same name
+/// for theirs exactly if the exchange reports the same ID. A pool that has traded goes on beside a new one that has
+/// not. `is_unreadable`: its key may not read the ID.
+void judge_account(const pool_state& state, const std::vector<pool_offer>& offers, const pool_offer& offer,
+                   bool is_unreadable, session::tenure& tenure);
 
 } // namespace cafnode::pool

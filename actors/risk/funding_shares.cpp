@@ -57,7 +57,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
       continue;
     pools[pool.name] = sizes[{}];
     pools[{}] = pool.outside_size(payment.instrument);
-    if (pool.profits.booked_ms(payment.instrument, payment.is_fee) < payment.at_ms)
+    if (pool.profits.lacks_payment(payment.instrument, payment.id, payment.at_ms, payment.is_fee))
       unpaid[pool.name] = std::move(sizes);
   }
   std::vector<command::book_profit> shares;
@@ -72,6 +72,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
     parts[{}] = share;
     shares.push_back({pool, payment.instrument, payment.at_ms, {}, {parts.begin(), parts.end()}, payment.currency});
     shares.back().is_fee = payment.is_fee;
+    shares.back().id = payment.id;
   }
   return shares;
 }

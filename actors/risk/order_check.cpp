@@ -3,6 +3,7 @@
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/number_rules.hpp"
 #include "actors/orders/order_records.hpp"
+#include "actors/venues/combination_name.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -197,6 +198,22 @@ verdict check_units(const std::string& scope, const applied_limits& all, const c
                                       unit_text(unit_of(*request.evidence, measure)))};
   }
   return std::nullopt;
+}
+
+/// A combination trades in its legs, where it would pass their limits unseen.
+verdict check_legs(const rule_book& rules, const std::string& scope, const checked_request& request) {
+  const auto& instrument = request.terms.instrument;
+  if (!request.evidence || request.evidence->amount_currency.empty() || !venues::is_combination_name(instrument))
+    return std::nullopt;
+  const auto& limits = rules.limits().at(scope).instruments;
+  if (const auto* own = entry_of(limits, instrument);
+      (own != nullptr && own->position) ||
+      std::ranges::none_of(limits, [](const auto& named) { return named.second.position.has_value(); }))
+    return std::nullopt;
+  return risk_refusal{refusal_reason::limit_position,
+                      fmt::format("the position limits of {0} cannot measure the legs of {1}; `cafctl limit set --{0} "
+                                  "--instrument {1} --max-position NUMBER` gives it a limit of its own",
+                                  scope_words(scope), instrument)};
 }
 
 verdict check_amount(const std::string& scope, const applied_limits& all, const checked_request& request) {
@@ -450,6 +467,8 @@ verdict check_prices(const rule_book& rules, const checked_request& request) {
   const auto mark = trigger ? std::optional{trigger->price} : request.evidence ? request.evidence->mark : std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
     if (auto refused = check_units(scope, all, request))
+      return refused;
+    if (auto refused = check_legs(rules, scope, request))
       return refused;
     if (auto refused = check_amount(scope, all, request))
       return refused;

@@ -63,16 +63,24 @@ struct profit_row {
 /// Of one pool.
 struct profit_book {
   std::map<std::pair<std::string, std::string>, profit_row> rows{}; // by instrument and key; no key: the whole pool
-  std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
+  std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: earlier payments do not count
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
   market_values values{};                                           // of the instruments of `rows`
-  /// By instrument: its latest fee of a liquidation. Without an entry, `funded_ms` stands for it.
+  /// By instrument: earlier fees do not count. Without an entry, `funded_ms` stands for it.
   std::map<std::string, std::int64_t, std::less<>> charged_ms{};
+  /// By instrument and ID, the times of the later payments that are booked. A list may show one late, or twice.
+  std::map<std::pair<std::string, std::string>, std::int64_t> payments{};
   base::change_stamp stamp{}; // of all but `last_fill`; it is not stored
 
   /// Payments of that kind count only if they are later. The instrument is in `funded_ms`.
   [[nodiscard]] std::int64_t booked_ms(const std::string& instrument, bool is_fee) const {
     return (is_fee && charged_ms.contains(instrument) ? charged_ms : funded_ms).at(instrument);
+  }
+
+  /// The instrument is in `funded_ms`.
+  [[nodiscard]] bool lacks_payment(const std::string& instrument, const std::string& id, std::int64_t at_ms,
+                                   bool is_fee) const {
+    return booked_ms(instrument, is_fee) < at_ms && !payments.contains({instrument, id});
   }
 };
 

@@ -3,6 +3,7 @@
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace cafnode::risk {
@@ -107,6 +108,7 @@ void forget_row(profit_book& book, const holder_name& holder) {
     return;
   book.funded_ms.erase(instrument);
   book.charged_ms.erase(instrument);
+  std::erase_if(book.payments, [&instrument](const auto& payment) { return payment.first.first == instrument; });
   book.values.contracts.erase(instrument);
   book.values.prices.erase(instrument);
 }
@@ -144,14 +146,34 @@ profit_row& open_row(profit_book& book, const holder_name& holder, std::int64_t 
   return book.rows[holder];
 }
 
+/// Its ID is kept for as long as readings go back, and an instrument keeps only so many.
+void remember_payment(profit_book& book, const command::book_profit& what) {
+  constexpr std::size_t kept_max = 64;
+  book.payments[{what.instrument, what.id}] = what.at_ms;
+  const auto first = book.payments.lower_bound({what.instrument, {}});
+  auto times = std::ranges::subrange(first, book.payments.end()) |
+               std::views::take_while([&what](const auto& payment) { return payment.first.first == what.instrument; }) |
+               std::views::values | std::ranges::to<std::vector>();
+  const auto until_ms =
+      std::max(what.at_ms - payment_late_max_ms, times.size() > kept_max ? std::ranges::min(times) : 0);
+  for (auto* floors : {&book.funded_ms, &book.charged_ms})
+    if (const auto floor = floors->find(what.instrument); floor != floors->end())
+      floor->second = std::max(floor->second, until_ms);
+  for (auto payment = first; payment != book.payments.end() && payment->first.first == what.instrument;)
+    payment = payment->second <= until_ms ? book.payments.erase(payment) : std::next(payment);
+}
+
 void book_funding(profit_book& book, const command::book_profit& what) {
   const auto funded = book.funded_ms.find(what.instrument);
-  if (funded == book.funded_ms.end() || what.at_ms <= book.booked_ms(what.instrument, what.is_fee))
+  if (funded == book.funded_ms.end() || !book.lacks_payment(what.instrument, what.id, what.at_ms, what.is_fee))
     return;
-  // Fees are in a list of their own, which may be behind. A stored price shows that all nodes know `charged_ms`.
-  if (book.values.prices.contains(what.instrument))
-    book.charged_ms.try_emplace(what.instrument, funded->second);
-  (what.is_fee ? book.charged_ms[what.instrument] : funded->second) = what.at_ms;
+  if (!what.id.empty()) {
+    remember_payment(book, what);
+  } else { // a stored log has payments without IDs
+    if (book.values.prices.contains(what.instrument))
+      book.charged_ms.try_emplace(what.instrument, funded->second);
+    (what.is_fee ? book.charged_ms[what.instrument] : funded->second) = what.at_ms;
+  }
   for (const auto& [key, amount] : what.funding) {
     auto& row = open_row(book, {what.instrument, key}, what.at_ms);
     const auto sum = what.is_fee ? &profit_tally::fees : &profit_tally::funding;
@@ -344,6 +366,7 @@ void move_profits(profit_book& from, profit_book& to) {
   to.values.rates.merge(from.values.rates);
   to.funded_ms.merge(from.funded_ms);
   to.charged_ms.merge(from.charged_ms);
+  to.payments.merge(from.payments);
   to.rows.merge(from.rows);
   for (auto& [holder, row] : from.rows) // those that both have
     add_row(to.rows.at(holder), std::move(row), entry_of(to.values.prices, holder.first));

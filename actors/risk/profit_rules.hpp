@@ -15,6 +15,8 @@ inline constexpr std::int64_t day_ms = 86'400'000;
 inline constexpr std::size_t profit_rows_max = 2'000;
 /// Of a pool. Beyond it, the oldest rate is forgotten.
 inline constexpr std::size_t stored_rates_max = 64;
+/// A payment counts if it is listed at most so long after a later one.
+inline constexpr std::int64_t payment_late_max_ms = 3'600'000;
 inline constexpr std::chrono::seconds price_stored_every{60};
 
 using holder_name = std::pair<std::string, std::string>; // instrument and key; no key: the whole pool

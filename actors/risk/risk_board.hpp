@@ -21,6 +21,13 @@ namespace cafnode::risk {
 
 class account_board;
 
+/// What the limits of a node's own connections need beside the rules. For a pool, the log does this.
+struct own_limits {
+  rate_meters rates;
+  /// Has the node's own rules take the command, and publishes them before it returns.
+  std::function<void(const command::bind_units&)> bind_units = [](const command::bind_units&) {};
+};
+
 /// What one node knows of strategies and risk. The rules come from the cluster's log, or from the node's own journal;
 /// gates, the gateway and the control API read them here. Of the trading thread, but where a method says otherwise.
 class risk_board {
@@ -92,13 +99,7 @@ public:
   /// `wake` is called after each change, and must return at once. An empty one ends that. Any thread.
   void on_change(const std::string& listener, std::function<void()> wake);
 
-  using binder = std::function<void(const command::bind_units&)>;
-
-  /// Without a cluster: has the node's own rules take the command, and publishes them before it returns.
-  [[nodiscard]] binder& bind_units() noexcept { return bind_units_; }
-
-  /// Of the node's own connections.
-  [[nodiscard]] rate_meters& own_rates() noexcept { return own_rates_; }
+  [[nodiscard]] own_limits& own() noexcept { return own_; }
 
   [[nodiscard]] mark_board& marks() noexcept { return marks_; }
 
@@ -112,8 +113,7 @@ private:
   void change_rules(const std::function<void()>& change);
   void wake_listeners();
 
-  binder bind_units_ = [](const command::bind_units&) {};
-  rate_meters own_rates_;
+  own_limits own_;
   mark_board marks_;
   lease_timers leases_;
   std::shared_ptr<orders::early_stream> early_;

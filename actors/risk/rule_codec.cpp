@@ -28,7 +28,7 @@ CAFNODE_STORED(flatten, of.scope, of.slippage, of.reason, of.at_ms, of.closes_ac
 CAFNODE_STORED(close_for_stop, of.rest, of.slippage)
 CAFNODE_STORED(flatten_progress, of.number, of.at_ms, of.is_over, of.left, of.is_overdue, of.unpriced)
 CAFNODE_STORED(loss_reached, of.scope, of.limit, of.loss, of.at_ms, of.admits_exits)
-CAFNODE_STORED(book_profit, of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee)
+CAFNODE_STORED(book_profit, of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee, of.id)
 CAFNODE_STORED(book_values, of.pool, of.values)
 CAFNODE_STORED(pool_replaced, of.account, of.from, of.to, of.at_ms)
 CAFNODE_STORED(bind_pools, of.pools)

@@ -324,6 +324,7 @@ struct book_profit {
   std::vector<std::pair<std::string, base::numeric>> funding{}; // received, by key; no key: by the whole pool
   std::string currency{};                                       // of that
   bool is_fee = false; // `funding` is what a liquidation has cost beside its trades
+  std::string id{};    // of the payment; without one, it is known by its time alone
 };
 
 /// For a pool's profit_book too. The values replace those that it has of the same instruments and currencies.

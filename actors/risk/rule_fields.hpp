@@ -49,6 +49,6 @@ CAFNODE_STORED(contract_terms, of.kind, of.unit_size, of.is_inverse, of.is_sprea
                of.profit_currency, of.expires_ms)
 CAFNODE_STORED(dated_price, of.value, of.at_ms, of.is_final)
 CAFNODE_STORED(market_values, of.contracts, of.prices, of.rates)
-CAFNODE_STORED(profit_book, of.rows, of.funded_ms, of.last_fill, of.values, of.charged_ms)
+CAFNODE_STORED(profit_book, of.rows, of.funded_ms, of.last_fill, of.values, of.charged_ms, of.payments)
 
 } // namespace cafnode::risk

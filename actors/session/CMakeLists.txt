@@ -22,7 +22,7 @@ cafnode_module(session
     gate/trade_searches.hpp
           request_way.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
-    account_request.hpp
+    account_request.hpp account_check.hpp account_names.hpp own_accounts.hpp
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
@@ -39,7 +39,7 @@ cafnode_module(session
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/list_barrier.cpp gate/outcomes.cpp
     gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp cancel_tries.cpp
-    gate/trade_searches.cpp machine_maker.cpp
+    gate/trade_searches.cpp machine_maker.cpp account_names.cpp own_accounts.cpp
   POINTS
     endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp
@@ -47,7 +47,7 @@ cafnode_module(session
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
     position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp
-    gate/early_news.cpp gate/risk_check.cpp gate/holder_check.cpp time_sharer.cpp
+    gate/early_news.cpp gate/risk_check.cpp gate/holder_check.cpp time_sharer.cpp account_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)

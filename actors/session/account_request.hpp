@@ -8,8 +8,8 @@
 
 namespace cafnode::session {
 
-/// Has a live client ask the exchange which account it is logged in to. `done` gets the ID on the client's thread. It
-/// is not called if the budget has no credits for the query, or the exchange does not say: ask again later.
+/// Has a client ask the exchange which account it is logged in to. `done` gets the ID on the client's thread, or an
+/// empty text if the key may not read it. It is not called if the query has no credits or no answer: ask again later.
 struct account_request {
   venues::account_query query;
   std::function<void(std::string id)> done;

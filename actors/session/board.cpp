@@ -82,12 +82,18 @@ void connection_record::set_gate(const caf::actor& gate) {
   gate_ = gate.address();
 }
 
-void connection_record::set_budget(std::weak_ptr<const rate_budget> budget) {
+void connection_record::set_account(std::string name, std::weak_ptr<rate_budget> budget) {
   const std::lock_guard guard{mutex_};
+  account_ = std::move(name);
   budget_ = std::move(budget);
 }
 
-std::shared_ptr<const rate_budget> connection_record::budget() const {
+std::string connection_record::account() const {
+  const std::lock_guard guard{mutex_};
+  return account_;
+}
+
+std::shared_ptr<rate_budget> connection_record::budget() const {
   const std::lock_guard guard{mutex_};
   return budget_.lock();
 }

@@ -120,7 +120,7 @@ public:
   void set_client(const caf::actor& client); // a new incarnation; its gate is forgotten
   void set_gate(const caf::actor& gate);
   void set_orders(std::shared_ptr<const orders::kept_ledger> orders);
-  void set_budget(std::weak_ptr<const rate_budget> budget);
+  void set_account(std::string name, std::weak_ptr<rate_budget> budget);
 
   /// An order of this user's id waits for the rate budget, and nobody else knows of it: until what is returned goes.
   [[nodiscard]] std::shared_ptr<void> show_waiting(const std::string& id);
@@ -148,7 +148,10 @@ public:
   [[nodiscard]] std::shared_ptr<const orders::kept_ledger> orders() const;
 
   /// This node's rate budget of the connection's account; null without a login.
-  [[nodiscard]] std::shared_ptr<const rate_budget> budget() const;
+  [[nodiscard]] std::shared_ptr<rate_budget> budget() const;
+
+  /// With its exchange, as "deribit/main". Empty without a login.
+  [[nodiscard]] std::string account() const;
 
 private:
   mutable std::mutex mutex_;
@@ -156,7 +159,8 @@ private:
   caf::actor_addr client_;
   caf::actor_addr gate_;
   std::shared_ptr<const orders::kept_ledger> orders_;
-  std::weak_ptr<const rate_budget> budget_;
+  std::string account_;
+  std::weak_ptr<rate_budget> budget_;
   std::atomic<bool> held_{false};
 
   using waiting_orders = std::multiset<std::string, std::less<>>; // bounded by what may wait; of the trading thread

@@ -7,9 +7,9 @@
 #include "actors/session/from_config.hpp"
 #include "actors/session/machine_maker.hpp"
 #include "actors/session/messages.hpp"
+#include "actors/session/own_accounts.hpp"
 #include "actors/session/recording/recorder.hpp"
 #include "actors/session/restart_scope.hpp"
-#include "actors/session/tenure.hpp"
 #include "actors/session/time_sharer.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
@@ -110,7 +110,8 @@ seat_use seat_use_of(const wanted_connection& wanted) {
 
 } // namespace
 
-depot::depot(depot_inputs inputs) : inputs_{std::move(inputs)} {
+depot::depot(depot_inputs inputs)
+    : inputs_{std::move(inputs)}, accounts_{std::make_shared<own_accounts>(inputs_.records, *inputs_.clock)} {
   if (!inputs_.listings)
     inputs_.listings = std::make_shared<listing_states>();
   std::erase_if(*inputs_.listings, [this](const auto& listing) {
@@ -150,11 +151,7 @@ void depot::want(wanted_tree tree, std::uint64_t version, bool holds_new) {
       if (!yields || !inputs_.board->find(connection.name))
         inputs_.board->show(place->context->outside.record);
     }
-    const auto limits = rate_limits_of(*exchange.config);
-    for (const auto& [key, budget] : budgets_)
-      if (key.first == exchange.name)
-        if (const auto kept = budget.lock())
-          kept->use(limits, inputs_.clock->now().steady);
+    accounts_->use_limits_of(*exchange.config);
   }
   version_->store(version);
 }
@@ -185,7 +182,6 @@ void depot::forget_unwanted() {
   std::erase_if(groups_, [&](const auto& each) {
     return std::ranges::find(wanted_.exchanges, each.first, &wanted_exchange::path) == wanted_.exchanges.end();
   });
-  drop_expired(budgets_);
   // A connection that a pool takes away and gives back must still wait for its refused key.
   std::erase_if(logins_, [now = inputs_.clock->now().steady](const auto& each) {
     return each.second.use_count() == 1 && !each.second->is_holding(now);
@@ -229,7 +225,7 @@ std::shared_ptr<const wanted_connection> depot::find(std::string_view connection
 std::shared_ptr<rate_budget> depot::budget_of(std::string_view connection) const {
   const std::lock_guard guard{mutex_};
   const auto found = current_.find(connection);
-  return found == current_.end() ? nullptr : places_.at(found->second)->context->outside.budget;
+  return found == current_.end() ? nullptr : places_.at(found->second)->context->outside.record->budget();
 }
 
 // -- places -----------------------------------------------------------------------------------------------------------
@@ -252,7 +248,9 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
   place->stop_group = ++last_group_;
   place->seed = seed_for(inputs_.seed, wanted->path);
   place->wanted = std::make_shared<wanted_cell>(std::move(content));
-  const auto seated = std::make_shared<seated_context>(place->seat, session_config_of(*wanted),
+  auto config = session_config_of(*wanted);
+  config.account = account_of(*wanted);
+  const auto seated = std::make_shared<seated_context>(place->seat, std::move(config),
                                                        outside_of(*wanted, place->wanted, *place->seat, place->seed),
                                                        base::to_unix_ms(inputs_.clock->now().wall));
   place->context = {seated, &seated->context};
@@ -300,10 +298,12 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
     outside.make_reader_link = {};
     return outside;
   }
-  const auto& payer = CAFNODE_MUTANT(budget_of_each_connection) ? wanted.name : entry.account;
-  outside.budget = wanted.tenure ? wanted.tenure->budget : shared_by(budgets_, {exchange.name, payer}, [&] {
-    return make_budget(exchange, exchange.name + "/" + payer);
-  });
+  const auto payer = CAFNODE_MUTANT(budget_of_each_connection) ? exchange.name + "/" + wanted.name : account_of(wanted);
+  outside.budget = wanted.tenure ? wanted.tenure->budget : accounts_->budget_of(payer, exchange);
+  if (!wanted.tenure && inputs_.records) {
+    outside.own_account = {accounts_, wanted.exchange, session_config_of(wanted).account};
+    accounts_->expect({wanted.exchange, outside.own_account.written, key_at(site_of(exchange), key_name(entry.auth))});
+  }
   // A pool's login is checked before its revision changes: earlier refusals say nothing of it.
   const auto key = key_name(entry.auth) + (wanted.tenure ? fmt::format(" {}", wanted.revision) : "");
   outside.logins = made_in(logins_[{exchange.name, key}]);
@@ -312,19 +312,15 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   return outside;
 }
 
-/// Goes on from what the account had left when the last process wrote it down.
-std::shared_ptr<rate_budget> depot::make_budget(const conf::exchange_config& exchange,
-                                                const std::string& account) const {
-  const auto now = inputs_.clock->now();
-  auto made = std::make_shared<rate_budget>(rate_limits_of(exchange), now.steady);
-  if (inputs_.records)
-    made->go_on(
-        read_spent(inputs_.records->note("spent " + account), now),
-        [records = inputs_.records, clock = inputs_.clock, name = "spent " + account](const refills& left) {
-          records->write_note(name, written(left, clock->now()));
-        },
-        now.steady);
-  return made;
+/// As far as that is known before its login.
+std::string depot::account_of(const wanted_connection& wanted) const {
+  auto config = session_config_of(wanted);
+  if (!config.has_orders || wanted.tenure)
+    return std::move(config.account);
+  if (auto bound = accounts_->account_of_ledger(config.ledger); !bound.empty())
+    return bound;
+  const auto key = key_at(site_of(*wanted.exchange), key_name(wanted.entry->auth));
+  return accounts_->names().name_of(key).value_or(std::move(config.account));
 }
 
 // -- plans ------------------------------------------------------------------------------------------------------------

@@ -32,6 +32,8 @@ class listing_state;
 
 namespace cafnode::session {
 
+class own_accounts;
+
 /// By exchange and key.
 using listing_states = std::map<std::pair<std::string, std::string>, std::shared_ptr<venues::listing_state>>;
 
@@ -109,8 +111,7 @@ private:
   shared_place place_for(const std::shared_ptr<const wanted_connection>& wanted, bool holds_new);
   session_outside outside_of(const wanted_connection& wanted, const std::shared_ptr<wanted_cell>& cell,
                              connection_seat& seat, std::uint64_t seed);
-  [[nodiscard]] std::shared_ptr<rate_budget> make_budget(const conf::exchange_config& exchange,
-                                                         const std::string& account) const;
+  [[nodiscard]] std::string account_of(const wanted_connection& wanted) const;
   [[nodiscard]] supervision::supervisor_plan empty_plan(std::string path, std::string role, std::size_t children) const;
   supervision::child_spec connection_child(const wanted_connection& wanted);
   supervision::start_outcome start_connection(caf::actor_system& system, const std::string& connection);
@@ -123,7 +124,7 @@ private:
   std::shared_ptr<std::atomic<std::uint64_t>> version_ = std::make_shared<std::atomic<std::uint64_t>>(0);
   std::map<place_key, shared_place> places_;
   std::map<std::string, place_key, std::less<>> current_; // of each wanted name, the place that is meant
-  std::map<std::pair<std::string, std::string>, std::weak_ptr<rate_budget>> budgets_; // by exchange and account
+  std::shared_ptr<own_accounts> accounts_;
   std::map<std::pair<std::string, std::string>, std::shared_ptr<login_hold>> logins_; // by exchange and client id
   std::map<std::pair<std::string, std::string>, std::weak_ptr<dial_pace>> dials_;     // by exchange and address
   std::map<std::pair<std::string, std::string>, std::weak_ptr<orders::instrument_book>> instruments_; // likewise

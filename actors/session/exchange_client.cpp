@@ -1,6 +1,7 @@
 #include "actors/session/exchange_client.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/refused_questions.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exits_only.hpp"
 #include "actors/session/kept_refusal.hpp"
@@ -28,7 +29,16 @@ exchange_client::exchange_client(caf::actor_config& config, std::shared_ptr<sess
       counters_{context_->outside.record->counters},
       permit_{*this, context_->outside.master.lease.get()},
       phase_{now().steady},
-      path_{*this, *context_} {}
+      path_{*this, *context_},
+      account_{*this,
+               *context_,
+               {.ask = [this](const account_request& request) { return on_account_request(request); },
+                .go_on =
+                    [this] {
+                      if (const auto summary = std::exchange(held_summary_, std::nullopt))
+                        on_reconciled(*summary);
+                    },
+                .refuse = [this](const std::string& why) { on_give_up(venues::give_up::refused, why, {}); }}} {}
 
 caf::behavior exchange_client::behave() {
   context_->client = caf::actor_cast<caf::actor>(this);
@@ -194,6 +204,7 @@ void exchange_client::on_set_up() {
     advance(phase::reconciling, unfit_.empty() ? "subscribed" : std::string{exits_only_cause} + unfit_);
   }
   ask_for_reconciliation();
+  account_timer_ = after({}, [this] { account_.look(); }); // not from inside the machine
   awaits_stream_began_ = is_late && gate_;
   if (awaits_stream_began_)
     process::tell(*this, gate_, stream_began{});
@@ -305,6 +316,9 @@ requires requires(const Answer& answer) {
 }
 
 void exchange_client::handle(const Answer& answer) {
+  if constexpr (std::same_as<Answer, venues::request_failed>)
+    if (answer.request != 0 && answer.request == account_request_.first)
+      return orders::is_final_refusal(answer.disposition) ? account_request_.second.done({}) : void();
   note_failure(answer);
   const auto found = tokens_.find(answer.request);
   if (found == tokens_.end())

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/session/account_request.hpp"
+#include "actors/session/account_check.hpp"
 #include "actors/session/client_path.hpp"
 #include "actors/session/fault_sampler.hpp"
 #include "actors/session/instrument_reader.hpp"
@@ -68,7 +68,7 @@ private:
   void on_stream_muted(const private_stream_muted& muted);
   void on_silent(base::duration quiet);
   void on_settings_changed();
-  void on_account_request(const account_request& request);
+  bool on_account_request(const account_request& request);
 
   // -- what the machine emits ----------------------------------------------------------------------------------------
   void handle(const venues::stage_reached& reached);
@@ -235,6 +235,9 @@ private:
   std::uint64_t reader_limit_ = 0; // bytes of one part, when the reader dialed
   process::timer instruments_timer_;
   std::pair<venues::request_id, account_request> account_request_; // the latest
+  account_check account_;
+  process::timer account_timer_;
+  std::optional<reconcile_summary> held_summary_; // of a reconciliation that has ended before `account_` let it go live
   std::optional<caf::error> stopping_;
   bool closing_ = false;     // the stop has come as far as closing the link
   bool awaits_gate_ = false; // for the reports of requests that were only acknowledged

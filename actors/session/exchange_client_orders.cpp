@@ -68,6 +68,7 @@ void exchange_client::on_gate_up(const caf::actor& gate) {
 }
 
 void exchange_client::ask_for_reconciliation() {
+  held_summary_.reset();
   if (!context_->config.has_orders || CAFNODE_MUTANT(live_unreconciled))
     return on_reconciled({});
   if (!gate_)
@@ -94,9 +95,10 @@ void exchange_client::show_what_is_missing() {
   const auto shown = record.view();
   if (phase_.current() != phase::reconciling || !is_current() || shown.cause == orders::marker_wait_cause)
     return;
-  const auto missing = !unfit_.empty() ? unfit_
-                       : is_set_up_    ? "it waits for the exchange's lists of its orders and fills"
-                                       : runner_->machine().why_no_orders(now().steady);
+  const auto missing = !unfit_.empty()           ? unfit_
+                       : account_.holds_orders() ? "the exchange has not said yet which account its key is of"
+                       : is_set_up_              ? "it waits for the exchange's lists of its orders and fills"
+                                                 : runner_->machine().why_no_orders(now().steady);
   record.set_phase(shown.phase, shown.since, std::string{exits_only_cause} + missing);
 }
 
@@ -105,6 +107,11 @@ void exchange_client::on_reconciled(const reconcile_summary& summary) {
     return;
   if (!unfit_.empty() || !is_set_up_ || awaits_stream_began_)
     return context_->spending.end_turn(now().steady);
+  account_.look();
+  if (account_.holds_orders()) {
+    held_summary_ = summary;
+    return context_->spending.end_turn(now().steady);
+  }
   sends_exits_ = false;
   exits_timer_.cancel();
   const auto took = now().steady - phase_.since();
@@ -122,6 +129,7 @@ void exchange_client::on_reconciled(const reconcile_summary& summary) {
   runner_->lanes().proven();
   count(counters_.lives);
   tend_instruments();
+  account_timer_ = after({}, [this] { account_.look(); });
 }
 
 void exchange_client::on_stream_muted(const private_stream_muted& muted) {
@@ -246,21 +254,23 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   return 0;
 }
 
-void exchange_client::on_account_request(const account_request& request) {
+bool exchange_client::on_account_request(const account_request& request) {
   const venues::credits cost{0, context_->config.query_credits, 0};
-  if (phase_.current() != phase::live || !context_->spending.take_query(cost.other, now().steady))
-    return;
+  if (!is_set_up_ || stopping_ || phase_.current() == phase::closed ||
+      !context_->spending.take_query(cost.other, now().steady))
+    return false;
   account_request_ = {runner_->call(&venues::machine::read, request.query.method, request.query.params), request};
   context_->spending.handed_on(cost, account_request_.first != 0, now().steady);
   settle_spending();
+  return account_request_.first != 0;
 }
 
 void exchange_client::handle(const venues::read_answered& answer) {
   if (const auto ticker = tokens_.extract(answer.request))
     return tell_gate({ticker.mapped().token, venues::market_price_in(runner_->machine().ticker_of({}), answer.result)});
   const auto& [asked, request] = account_request_;
-  if (auto id = answer.request == asked ? request.query.id_in(answer.result) : std::string{}; !id.empty())
-    request.done(std::move(id));
+  if (answer.request == asked)
+    request.done(request.query.id_in(answer.result));
 }
 
 void exchange_client::handle(const venues::rate_reported& told) {

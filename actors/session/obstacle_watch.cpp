@@ -56,7 +56,8 @@ std::string obstacle_watch::find_obstacle(base::time_point now) const {
     return "requests that got no answer hold this node's whole quota for orders";
   // An idle gate asks for them, and clears its flag, only every few seconds. An order would make it ask at once.
   constexpr std::chrono::seconds positions_asked_within{10};
-  if (context_.awaits_positions && context_.positions->lacks_baseline() &&
+  const auto& tenure = context_.outside.tenure; // another node would have the same doubt, so it is no obstacle here
+  if (context_.awaits_positions && (!tenure || tenure->account_doubt.empty()) && context_.positions->lacks_baseline() &&
       now - context_.outside.record->view().since.steady >= positions_asked_within)
     return "the exchange has not told the account's positions yet";
   const auto trouble = context_.orders->records().trouble();

@@ -58,6 +58,10 @@ order_owner kept_owner(const std::shared_ptr<orders::order_records>& records, co
                      }};
 }
 
+std::string client_id_of(orders::kept_ledger& ledger) {
+  return read_owner(ledger.records(), ledger.name()).client_id;
+}
+
 bool was_under_another_id(const orders::attempt& sent, orders::kept_ledger& ledger) {
   return sent.planned_ms < read_owner(ledger.records(), ledger.name()).since_ms;
 }

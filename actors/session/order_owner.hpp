@@ -46,4 +46,7 @@ private:
 /// that one.
 [[nodiscard]] bool was_under_another_id(const orders::attempt& sent, orders::kept_ledger& ledger);
 
+/// The client id with which the ledger's connection has logged in last.
+[[nodiscard]] std::string client_id_of(orders::kept_ledger& ledger);
+
 } // namespace cafnode::session

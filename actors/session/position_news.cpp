@@ -197,6 +197,8 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
     unknown.word = trade.unknown_word;
     return report(context, std::move(unknown));
   }
+  if (trade.order_id.empty() && trade.forced != venues::forced_by::settlement && context.positions != nullptr)
+    context.positions->note_move(trade);
   if (trade.forced == venues::forced_by::settlement && trade.price > base::numeric{} && context.outside.risk)
     context.outside.risk->accounts().add_delivery(context.config.account, {trade.instrument, trade.price, trade.at_ms});
   const auto step =

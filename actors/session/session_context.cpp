@@ -14,11 +14,24 @@ session_context::session_context(session_config settings, session_outside world,
       pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
       answers{config.heartbeat} {
   outside.record->set_orders(orders);
-  outside.record->set_budget(outside.budget);
+  outside.record->set_account(config.account, outside.budget);
+}
+
+void session_context::move_to_account(const std::string& account, std::shared_ptr<rate_budget> budget,
+                                      base::time_point now) {
+  positions->leave(*orders);
+  config.account = account;
+  positions = join_account(config, *orders);
+  trades_seen = 0;
+  awaits_positions = config.care.proof.needs_marker;
+  outside.budget = std::move(budget);
+  spending.use(outside.budget, now);
+  outside.record->set_account(account, outside.budget);
 }
 
 venues::live_settings session_context::take_settings() {
   auto now = outside.settings();
+  now.config.account = config.account; // its login has the last word
   config = std::move(now.config);
   const auto before = outside.record->counters.settings.exchange(now.version, std::memory_order_relaxed);
   if (std::exchange(has_taken_settings, true) && before != now.version) {

@@ -39,6 +39,7 @@ namespace cafnode::session {
 
 class connection_sockets;
 class lane_table;
+class own_accounts;
 
 namespace recording {
 class recorder_source;
@@ -83,6 +84,13 @@ public:
   virtual void on_market(std::string_view connection, const venues::event& happened) = 0;
 };
 
+/// For a node's own connection, whose account is the one that its login reports.
+struct own_account_inputs {
+  std::shared_ptr<own_accounts> accounts{}; // null: the configuration alone names its account
+  std::shared_ptr<const conf::exchange_config> exchange{};
+  std::string written{}; // the account in the configuration
+};
+
 /// What a connection does not do itself. The functions are called on its own thread.
 struct session_outside {
   link_maker make_link;
@@ -122,6 +130,7 @@ struct session_outside {
   std::function<void(const orders::clock_reading&)> share_time = {};
   /// Has the recorder for what `make_machine` has made last. May be null.
   std::shared_ptr<recording::recorder_source> recorders = {};
+  own_account_inputs own_account = {};
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its
@@ -164,6 +173,9 @@ struct session_context {
   /// Takes over what the configuration says now; gives what the machine has to know of it. Only on the connection's
   /// own thread.
   venues::live_settings take_settings();
+
+  /// From now on its positions count in that account, and its requests in that budget.
+  void move_to_account(const std::string& account, std::shared_ptr<rate_budget> budget, base::time_point now);
 
   /// The ledger of a connection, with whatever is known of its orders from before.
   static std::shared_ptr<orders::kept_ledger>

@@ -155,6 +155,14 @@ void spender::ended(base::time_point now) {
   has_turn_ = false;
 }
 
+void spender::use(std::shared_ptr<rate_budget> budget, base::time_point now) {
+  const auto orders = orders_;
+  ended(now);
+  carries(0);
+  budget_ = std::move(budget);
+  carries(orders);
+}
+
 void spender::carries(std::size_t orders) {
   if (budget_ && orders != orders_)
     budget_->carries(static_cast<std::int64_t>(orders) - static_cast<std::int64_t>(orders_));

@@ -68,6 +68,9 @@ public:
   /// The connection is gone, and its machine; or a new one begins.
   void ended(base::time_point now);
 
+  /// Goes on with another account's budget, which is charged for all that the machine has spent.
+  void use(std::shared_ptr<rate_budget> budget, base::time_point now);
+
   /// The machine of `other`, which has the same budget, is this connection's from now on.
   void take_machine_of(spender& other) noexcept { seen_ = std::exchange(other.seen_, {}); }
 

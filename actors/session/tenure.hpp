@@ -47,6 +47,10 @@ struct tenure {
   std::uint64_t planned = 0;                                    // the number of their latest order that the log has
   std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
+  /// Why its orders might count in another account than they trade in; empty: they would not.
+  std::string account_doubt;
+  bool awaits_account = false; // that doubt ends when the exchange has said which account its key is of
+
   ahead_permit permit;
   bool is_silent = false;     // see pool::answer_watch
   bool awaits_marker = false; // a halt has left the sweep without its proof, so it is made again after the halt

@@ -5,7 +5,7 @@ cafnode_module(venues
     forced_trade.hpp market_data.hpp order.hpp pending_requests.hpp refusal_reason.hpp
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
-    deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp
+    deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp deribit/position_move.hpp booking_words.hpp
     bybit/venue.hpp okx/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
     rest/request_queue.hpp rest/signature.hpp
     binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp wire/json_tree.hpp data_query.hpp
@@ -15,7 +15,7 @@ cafnode_module(venues
     deribit/decode_market.cpp deribit/decode_positions.cpp deribit/decode_balances.cpp
     deribit/decode_session.cpp deribit/encode.cpp deribit/errors.cpp deribit/machine.cpp
     deribit/machine_channels.cpp deribit/machine_handshake.cpp deribit/machine_news.cpp deribit/machine_requests.cpp
-    deribit/rules.cpp deribit/subscription_table.cpp deribit/account_id.cpp
+    deribit/rules.cpp deribit/subscription_table.cpp deribit/account_id.cpp deribit/position_move.cpp
     bybit/account_news.cpp bybit/decode_frame.cpp bybit/decode_market.cpp bybit/decode_rest.cpp
     bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp

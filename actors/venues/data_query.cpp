@@ -3,6 +3,7 @@
 #include "runtime/base/json_text.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace cafnode::venues {
@@ -59,6 +60,28 @@ bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::ve
          std::ranges::all_of(rows.items, [&](const json::tree& row) { return read_payment_row(row, keys, to); });
 }
 
+bool read_booking_rows(const json::tree& rows, const payment_keys& keys, std::string_view type_key,
+                       std::span<const booking_word> words, std::vector<funding_payment>& to) {
+  for (const auto& row : rows.items) {
+    const auto& type = row[type_key].text;
+    if (type.empty())
+      return false;
+    const auto word = std::ranges::find(words, type, &booking_word::word);
+    const auto kind = word == words.end() ? booking_kind::fee : word->kind;
+    if (row[keys.instrument].text.empty() || kind == booking_kind::elsewhere || kind == booking_kind::no_profit)
+      continue;
+    const auto known = to.size();
+    if (!read_payment_row(row, keys, to))
+      return false;
+    for (auto& payment : to | std::views::drop(known)) {
+      payment.id += '/' + type; // an ID may be unique only within its type
+      payment.is_fee = kind == booking_kind::fee;
+      payment.unknown_word = word == words.end() ? type.substr(0, 64) : std::string{};
+    }
+  }
+  return rows.is_array();
+}
+
 std::optional<data_call> stats_reading::next() const {
   return calls_.empty() ? std::nullopt : std::optional{calls_.front()};
 }
@@ -92,9 +115,31 @@ funding_reading::funding_reading(const data_dialect& dialect, venue_settings own
     : dialect_{&dialect}, own_{std::move(own)} {
   const auto from_ms = std::clamp(since_ms, now_ms - std::chrono::milliseconds{age_max}.count(), now_ms - 1);
   at_ = {from_ms, std::min(from_ms + std::chrono::milliseconds{span_max}.count(), now_ms), now_ms};
+  log_ = at_;
+}
+
+std::optional<data_call> funding_reading::next() const {
+  if (auto call = dialect_->funding_call(at_, own_))
+    return call;
+  const bool has_log = dialect_->log_call != nullptr && at_.until_ms == at_.now_ms && log_pages_ < log_pages_max;
+  return has_log ? dialect_->log_call(log_, own_) : std::nullopt;
+}
+
+bool funding_reading::skip() {
+  if (dialect_->funding_call(at_, own_))
+    return false;
+  log_pages_ = log_pages_max;
+  return true;
 }
 
 std::string_view funding_reading::take(std::string_view answer) {
+  if (!dialect_->funding_call(at_, own_)) {
+    ++log_pages_;
+    if (!dialect_->read_log(exact_json::parse_or_null(answer), log_, payments_))
+      log_.page.clear();
+    log_.part += log_.page.empty() ? 1U : 0U;
+    return {};
+  }
   if (!dialect_->read_funding(exact_json::parse_or_null(answer), at_, payments_))
     return unreadable_data;
   if (++pages_ >= dated_pages_max && !at_.page.empty() && at_.listed_until_ms > at_.from_ms) {
@@ -102,7 +147,8 @@ std::string_view funding_reading::take(std::string_view answer) {
     at_.page.clear();
   }
   at_.part += at_.page.empty() ? 1U : 0U;
-  return pages_ >= pages_max && next() ? "the list of funding payments has too many pages" : "";
+  return pages_ >= pages_max && dialect_->funding_call(at_, own_) ? "the list of funding payments has too many pages"
+                                                                  : "";
 }
 
 funding_page funding_reading::result() const {

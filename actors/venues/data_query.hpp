@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/venues/booking_words.hpp"
 #include "actors/venues/market_data.hpp"
 #include "actors/venues/settings.hpp"
 #include "actors/venues/wire/json_tree.hpp"
 
 #include <initializer_list>
+#include <span>
 #include <utility>
 
 /// Statistics, candles, funding payments and deliveries come by `machine::read`. A query here says what to read next,
@@ -47,6 +49,9 @@ struct data_dialect {
   bool (*read_funding)(const json::tree& result, funding_cursor& at, std::vector<funding_payment>& to) = nullptr;
   /// Why this leverage cannot be set; empty: the exchange decides.
   std::string_view (*why_no_leverage)(base::numeric leverage, const venue_settings& own) = nullptr;
+  /// Of all that the account has booked, the newest first. Null: `funding_call` has it all.
+  std::optional<data_call> (*log_call)(const funding_cursor& at, const venue_settings& own) = nullptr;
+  bool (*read_log)(const json::tree& result, funding_cursor& at, std::vector<funding_payment>& to) = nullptr;
   /// The newest first. Null: a delivery is a trade, and comes with the account's other trades.
   data_call (*delivery_call)(const std::string& currency, const std::string& page) = nullptr;
   /// Sets `page` to the next page, or clears it.
@@ -64,6 +69,11 @@ struct payment_keys {
 /// Rows with a blank amount are left out.
 bool read_payment_row(const json::tree& row, const payment_keys& keys, std::vector<funding_payment>& to);
 bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to);
+
+/// Takes the rows that name an instrument and count in its profit. One with a type that `words` lack is a fee with
+/// that `unknown_word`.
+bool read_booking_rows(const json::tree& rows, const payment_keys& keys, std::string_view type_key,
+                       std::span<const booking_word> words, std::vector<funding_payment>& to);
 
 // Each query has `next`, which gives none when it is done; `take`, which says why it has failed or is empty; and
 // `result`.
@@ -109,11 +119,18 @@ public:
   static constexpr std::size_t pages_max = 32;
   static constexpr std::size_t dated_pages_max = 8; // of a list that the next reading can take up where this one ends
 
+  /// The log has a row for each trade, so a busy account's is too long to read whole. Readings come often enough.
+  static constexpr std::size_t log_pages_max = 4;
+
   funding_reading(const data_dialect& dialect, venue_settings own, std::int64_t since_ms, std::int64_t now_ms);
 
-  [[nodiscard]] std::optional<data_call> next() const { return dialect_->funding_call(at_, own_); }
-
+  [[nodiscard]] std::optional<data_call> next() const;
   [[nodiscard]] std::string_view take(std::string_view answer);
+
+  /// The exchange has refused the call. True: it was the log's, which a key may lack the right for, and the funding
+  /// counts without it.
+  [[nodiscard]] bool skip();
+
   [[nodiscard]] funding_page result() const;
 
 private:
@@ -121,6 +138,8 @@ private:
   venue_settings own_;
   funding_cursor at_;
   std::size_t pages_ = 0;
+  funding_cursor log_;
+  std::size_t log_pages_ = 0;
   std::vector<funding_payment> payments_;
 };
 

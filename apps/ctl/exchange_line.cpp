@@ -24,6 +24,8 @@ void add_exchange(CLI::App& app, line& said) {
       ->add_option("--record", request->record,
                    "Append the frames to this file, without secrets; see `caf-chaos replay`")
       ->type_name("FILE");
+  check->add_flag("--trade", request->trades,
+                  "Also open and close the least position, and compare its figures with the exchange's; testnets only");
   check->add_flag("--live", request->is_live, "Allow an exchange that is not a testnet; its orders are real");
   check->add_flag_callback(
       "--json", [&said] { said.output = "json"; }, "The same as -o json");

@@ -44,4 +44,8 @@ void add_config(control::control_actions& actions, caf::actor_system& system, ca
 [[nodiscard]] decltype(control::node_views::instruments) instruments_of(const std::shared_ptr<session::depot>& sessions,
                                                                         std::shared_ptr<const pool::pool_board> pools);
 
+/// For node_views::strategy_pools. `pools` may be null.
+[[nodiscard]] decltype(control::node_views::strategy_pools)
+strategy_pools_of(const std::shared_ptr<session::depot>& sessions, std::shared_ptr<const pool::pool_board> pools);
+
 } // namespace cafnode::node

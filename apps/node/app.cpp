@@ -16,7 +16,6 @@
 #include "control/telemetry/trading_metrics.hpp"
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
-#include "trading/strategy_pools.hpp"
 
 #include <cstdio>
 
@@ -275,9 +274,7 @@ std::optional<exit_code> running_node::listen_for_control() {
   auto views = sight_->views;
   views.records = records_;
   views.instruments = instruments_of(core_->sessions(), sight_->pools);
-  views.strategy_pools = [pools = views.pools, sessions = std::weak_ptr{core_->sessions()}] {
-    return trading::strategy_pools(pools.get(), sessions.lock().get());
-  };
+  views.strategy_pools = strategy_pools_of(core_->sessions(), sight_->pools);
   control::add_trading_metrics(sight_->metrics, views);
   auto control = open_control(config_, control_connections_, std::move(views), std::move(actions), options_);
   if (!control) {

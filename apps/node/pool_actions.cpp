@@ -4,6 +4,7 @@
 #include "apps/node/actions.hpp"
 #include "apps/node/asker.hpp"
 #include "runtime/process/system_config.hpp"
+#include "trading/strategy_pools.hpp"
 
 namespace cafnode::node {
 
@@ -59,6 +60,13 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
                                       auto finish) {
     ask_pools(system, pool::controller_name, pool::move_request{name, std::move(node), by_force}, deadline,
               std::move(finish), [](const auto& what) { return what.text; });
+  };
+}
+
+decltype(control::node_views::strategy_pools) strategy_pools_of(const std::shared_ptr<session::depot>& sessions,
+                                                                std::shared_ptr<const pool::pool_board> pools) {
+  return [known = std::weak_ptr{sessions}, pools = std::move(pools)] {
+    return trading::strategy_pools(pools.get(), known.lock().get());
   };
 }
 

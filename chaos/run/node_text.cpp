@@ -68,7 +68,8 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   for (const auto& each : plan.connections) {
     conf::connection_config connection;
     connection.name = each.name;
-    connection.account = account_name(each.account);
+    if (world.exchange_seed % 3 != 0) // otherwise only the logins tell the accounts apart
+      connection.account = account_name(each.account);
     connection.auth = auth_of(exchange, each.account);
     connection.own_auth = true;
     connection.channels = each.channels;

@@ -94,6 +94,8 @@ inline constexpr std::array mutants{
            "fill_of_nobody"},
     mutant{"position_miscounted", "actors/orders/account_positions.cpp",
            "counts what was sold as if it had been bought", "position_alarm"},
+    mutant{"account_as_written", "actors/session/account_check.cpp",
+           "takes all keys for one account that the configuration does not tell apart", "position_alarm"},
     // The account's budget, its key, and signs of life.
     mutant{"credits_not_charged", "actors/session/credit_pool.cpp", "grants credits and does not charge them",
            "too_many_requests"},

@@ -47,6 +47,9 @@ void run_query(Query query, const std::function<void(exchange_read, on_read)>& r
   read({exchange_read::kind::any, call->method, call->params},
        [query = std::move(query), read, done = std::move(done),
         method = call->method](const read_result& answer) mutable {
+         if constexpr (requires(Query & reading) { reading.skip(); })
+           if (answer.reason != refusal_reason::none && query.skip())
+             return run_query<Query, Data>(std::move(query), read, std::move(done));
          if (answer.reason != refusal_reason::none) // a relay passes on no text
            return done(
                base::failure{market_fault{answer.reason, answer.text.empty() ? method + " was refused" : answer.text}});
@@ -120,13 +123,14 @@ market_service::account_session* market_service::session_of(const trading_pool& 
   auto budget = names_.budget_of(pool);
   if (!budget)
     return nullptr;
-  auto& session = accounts_[pool.exchange->name + "/" + pool.entry->account];
+  auto& session = accounts_[pool.account()];
+  const auto name = pool.account().substr(pool.account().find('/') + 1);
   if (!session)
     session = std::make_unique<account_session>(
-        loop_, pool.entry->account,
+        loop_, name,
         source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after, proxies_,
-                    fmt::format("gateway/{}/account/{}", pool.exchange->name, pool.entry->account), pool.entry->egress,
-                    false, pool.entry->record},
+                    fmt::format("gateway/{}/account/{}", pool.exchange->name, name), pool.entry->egress, false,
+                    pool.entry->record},
         [this](const topic* changed) { take_news(changed); });
   return session.get();
 }
@@ -230,8 +234,8 @@ void market_service::read_private(const trading_pool& pool, exchange_read wanted
   auto* session = session_of(pool);
   if (session == nullptr)
     return done({refusal_reason::not_live, "this node's pools do not run now"});
-  asked.name = fmt::format("{}/{} {} {} {} {}", pool.exchange->name, pool.entry->account, static_cast<int>(wanted.what),
-                           wanted.method, wanted.params, wanted.is_urgent);
+  asked.name = fmt::format("{} {} {} {} {}", pool.account(), static_cast<int>(wanted.what), wanted.method,
+                           wanted.params, wanted.is_urgent);
   if (reads_.ask(asked, std::move(done), loop_.now()))
     session->source.read(std::move(wanted),
                          [this, asked](const read_result& result) { reads_.answer(asked, result, loop_.now()); });

@@ -187,7 +187,19 @@ funding_payment ledger::pay_funding(account& who, std::size_t on, numeric size, 
   const auto amount = -multiply(value_of(at.what, size, mark), at.funding_rate);
   who.positions[on].funding += amount;
   const auto balance = add_to(who.wallets[at.what.settlement].balance, amount);
-  const funding_payment paid{++last_payment_, on, size, mark, at.funding_rate, amount, balance, now};
+  return keep_payment(who, {++last_payment_, on, size, mark, at.funding_rate, amount, balance, now});
+}
+
+void ledger::book_for_positions(std::string_view account, const std::string& word, numeric amount, base::moment now) {
+  for (auto& [name, who] : accounts_)
+    for (const auto& [on, held] : who.positions)
+      if (!held.size.is_zero() && (account.empty() || account == name)) {
+        const auto balance = add_to(who.wallets[instruments_[on].settlement].balance, amount);
+        keep_payment(who, {++last_payment_, on, held.size, floor_.at(on).mark, {}, amount, balance, now, word});
+      }
+}
+
+funding_payment ledger::keep_payment(const account& who, funding_payment paid) {
   auto& kept = payments_[who.name];
   kept.push_back(paid);
   if (kept.size() > options_.trades_max)
@@ -250,6 +262,13 @@ numeric ledger::liquidation_price(const account& who, std::size_t on, const posi
   const auto price = what.style == pay_style::inverse ? divide(size + covered, collateral + cost)
                                                       : divide(cost - collateral, size - covered);
   return std::max(numeric{}, price.rounded_to(what.tick, base::rounding::nearest));
+}
+
+numeric part_of(numeric size, std::int64_t percent, const instrument& on) {
+  if (percent == 100)
+    return absolute(size);
+  return std::min(absolute(size),
+                  std::max(on.amount_step, floor_to(scale(absolute(size), percent, 100), on.amount_step)));
 }
 
 numeric reducible(const account& who, std::size_t on, side direction) {

@@ -32,6 +32,7 @@ struct funding_payment {
   numeric amount;  // received
   numeric balance; // afterwards
   base::moment at;
+  std::string word{}; // the venue's, of a booking that is no funding
 
   [[nodiscard]] std::int64_t at_ms() const { return base::to_unix_ms(at.wall); }
 };
@@ -87,6 +88,9 @@ public:
   /// Books the funding of a position of `size` at the instrument's rate.
   funding_payment pay_funding(account& who, std::size_t on, numeric size, numeric mark, base::moment now);
 
+  /// Books `amount` under the venue's `word` for each position of that account, or of all if it is empty.
+  void book_for_positions(std::string_view account, const std::string& word, numeric amount, base::moment now);
+
   /// The latest `trades_max`, oldest first.
   [[nodiscard]] const std::deque<funding_payment>& funding_of(const std::string& name) { return payments_[name]; }
 
@@ -126,6 +130,7 @@ public:
 private:
   [[nodiscard]] numeric maintenance_of(const account& who, std::size_t on, const position& held) const;
   [[nodiscard]] numeric liquidation_price(const account& who, std::size_t on, const position& held) const;
+  funding_payment keep_payment(const account& who, funding_payment paid);
   numeric fee_of(const instrument& on, numeric amount, numeric price, bool maker) const;
   numeric move_position(position& held, const instrument& on, numeric change, numeric price) const;
 
@@ -140,6 +145,9 @@ private:
 
 /// The wallet of a currency; an empty one when the account has none.
 [[nodiscard]] wallet wallet_of(const account& who, const std::string& currency);
+
+/// That part of a position's size, in whole steps of its instrument, but at least one.
+[[nodiscard]] numeric part_of(numeric size, std::int64_t percent, const instrument& on);
 
 /// How much an order of this side can trade before it opens a position.
 [[nodiscard]] numeric reducible(const account& who, std::size_t on, side direction);

@@ -83,7 +83,7 @@ void matching::print_trade(listing& at, numeric price, base::moment now) {
   listener_.on_trade(make_trade(at, price < at.last ? side::sell : side::buy, at.what.min_amount, price, now));
 }
 
-user_trade matching::liquidate(const std::string& account, std::size_t on, base::moment now) {
+user_trade matching::liquidate(const std::string& account, std::size_t on, base::moment now, std::int64_t percent) {
   auto& at = floor_.at(on);
   auto& owner = *accounts_.of(account);
   const auto size = owner.positions[on].size;
@@ -94,7 +94,7 @@ user_trade matching::liquidate(const std::string& account, std::size_t on, base:
   created.on = on;
   created.direction = size < numeric{} ? side::buy : side::sell;
   created.price = floor_to(at.mark, at.what.tick);
-  created.amount = absolute(size);
+  created.amount = part_of(size, percent, at.what);
   created.is_liquidation = true;
   created.created_ms = base::to_unix_ms(now.wall);
   created.created_at = now.steady;

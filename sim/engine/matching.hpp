@@ -35,7 +35,7 @@ public:
   void print_trade(listing& at, numeric price, base::moment now);
 
   /// Closes a position at the mark price, by an order of the exchange's that never rests. The recorder is not told.
-  user_trade liquidate(const std::string& account, std::size_t on, base::moment now);
+  user_trade liquidate(const std::string& account, std::size_t on, base::moment now, std::int64_t percent);
 
   /// Holds, and gives back, the margin for the open rest of an order.
   void hold_margin(order& opening, numeric margin);

@@ -1,11 +1,13 @@
 #include "sim/host/fault_table.hpp"
 
+#include "runtime/base/numeric.hpp"
 #include "sim/host/address_table.hpp"
 #include "sim/host/json_params.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 
 namespace cafnode::sim {
 
@@ -19,6 +21,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(fault_type::coun
     "forget_orders",
     "funding",
     "liquidate",
+    "book",
     "announce_close",
     "fire_timers",
     "mute",
@@ -130,7 +133,24 @@ std::string check_channel(const fault_spec& spec) {
   return is_among("how", {"frozen", "future", "zero"}) ? "" : "'how' must be frozen, future or zero";
 }
 
+/// The same for `liquidate` and `book`.
+std::string check_booking(const fault_spec& spec) {
+  if (const auto percent = spec.number("percent", 100); percent < 1 || percent > 100)
+    return "'percent' must be a whole number from 1 to 100";
+  if (spec.type != fault_type::book)
+    return {};
+  const auto word = spec.text("word", "");
+  const auto is_plain = [](unsigned char letter) {
+    return std::isalnum(letter) != 0 || letter == '_' || letter == ' ';
+  };
+  if (word.empty() || word.size() > run_bytes_max || !std::ranges::all_of(word, is_plain))
+    return "'word' must be the booking's type, of letters, digits, spaces and _";
+  return base::numeric::parse(spec.text("amount", "")) ? "" : "'amount' must be a number in quotes";
+}
+
 std::string check_params(const fault_spec& spec) {
+  if (spec.type == fault_type::liquidate || spec.type == fault_type::book)
+    return check_booking(spec);
   if (spec.type >= fault_type::mute_channel && spec.type <= fault_type::bad_mark)
     return check_channel(spec);
   const std::int64_t status = spec.params.contains("status") ? spec.number("status", 0) : 503;

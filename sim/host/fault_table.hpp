@@ -25,6 +25,7 @@ enum class fault_type : std::uint8_t {
   forget_orders,
   funding,
   liquidate,
+  book,
   announce_close,
   fire_timers,
   // lasting

@@ -1,6 +1,7 @@
 #include "actors/pool/plan/coordinator.hpp"
 
 #include "actors/pool/plan/shares.hpp"
+#include "actors/pool/state/verdicts.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -181,10 +182,9 @@ void coordinator::define_pools(round& now, std::int64_t unix_ms) {
   for (const auto& [name, node] : now.tables.nodes)
     for (const auto& offer : node.is.offers) {
       const auto* known = row_of(now.tables.pools, offer.name);
-      const bool wins =
-          known == nullptr ||
-          (known->spec.version != offer.version && now.tables.votes_for(offer) > now.tables.votes_for(known->spec) &&
-           (now.tables.is_one_account(known->spec.identity, offer.identity) || now.state.live_orders(offer.name) == 0));
+      const bool wins = known == nullptr || (known->spec.version != offer.version &&
+                                             now.tables.votes_for(offer) > now.tables.votes_for(known->spec) &&
+                                             may_take_key(now.state, known->spec, offer.identity));
       if (wins && fits(offer, node))
         return now.decided.push_back(command::define{offer, unix_ms});
     }

@@ -71,4 +71,11 @@ const verdicts& todays_verdicts() {
   return today;
 }
 
+bool may_take_key(const pool_state& state, const pool_spec& pool, std::uint64_t identity) {
+  // A key whose account is not known may be revoked, and then only a new key can close the position.
+  const bool is_bound =
+      state.tables().accounts.contains(pool.identity) && state.records()->positions().has_position(pool.name);
+  return state.tables().is_one_account(pool.identity, identity) || (state.live_orders(pool.name) == 0 && !is_bound);
+}
+
 } // namespace cafnode::pool

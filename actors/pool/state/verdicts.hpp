@@ -49,4 +49,8 @@ public:
 
 [[nodiscard]] const verdicts& todays_verdicts();
 
+/// Whether the pool may go over to a key of that identity. It stays with the account in which it has orders or
+/// positions.
+[[nodiscard]] bool may_take_key(const pool_state& state, const pool_spec& pool, std::uint64_t identity);
+
 } // namespace cafnode::pool

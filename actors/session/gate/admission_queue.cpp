@@ -500,6 +500,11 @@ void admission_queue::wake_by(base::time_point at) {
 }
 
 risk_check::preview admission_queue::look_at_risk(const turn& next) const {
+  if (const auto* order = std::get_if<new_order>(&next); order != nullptr && !order->wanted.reduce_only)
+    if (const auto& tenure = core_.context.outside.tenure; tenure && !tenure->account_doubt.empty())
+      return {risk::risk_refusal{tenure->awaits_account ? refusal_reason::not_live : refusal_reason::halted,
+                                 tenure->account_doubt},
+              tenure->awaits_account};
   // A fill that came first, and that nobody heard of, would count as what the account held before.
   if (const auto* order = std::get_if<new_order>(&next);
       order != nullptr && core_.context.awaits_positions && !order->wanted.reduce_only)

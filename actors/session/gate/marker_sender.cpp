@@ -81,10 +81,11 @@ const orders::intent* permitted_exit(const gate_core& core, std::uint64_t intent
 /// Whether a reduce-only marker may be taken where this marker was not. The sell is tried first, and then the buy.
 bool may_reduce_instead(const venues::order_request& refused, const venues::request_failed& failed) {
   using venues::disposition;
-  if (refused.reduce_only)
-    return refused.side == venues::side::sell && failed.reason == refusal_reason::not_reducing;
-  return failed.disposition == disposition::reject || failed.disposition == disposition::reprice ||
-         failed.reason == refusal_reason::not_live || failed.is_unlisted;
+  // An offer that is refused for its price may be beyond the liquidation price of a short, which a bid reduces.
+  if (refused.reduce_only && refused.side == venues::side::buy)
+    return false;
+  return failed.reason == refusal_reason::not_reducing || failed.disposition == disposition::reject ||
+         failed.disposition == disposition::reprice || failed.reason == refusal_reason::not_live || failed.is_unlisted;
 }
 
 void ask_ticker(gate_core& core, const std::string& instrument, auto& last) {

@@ -103,8 +103,9 @@ void position_monitor::compare() {
   note_baseline();
   const auto at = core_.now().steady;
   const auto credits = core_.context.config.query_credits;
-  const bool may_ask =
-      core_.is_live && token_ == 0 && (core_.context.awaits_positions || core_.context.spending.can_spare(credits, at));
+  const auto& tenure = core_.context.outside.tenure;
+  const bool may_ask = core_.is_live && token_ == 0 && (!tenure || tenure->account_doubt.empty()) &&
+                       (core_.context.awaits_positions || core_.context.spending.can_spare(credits, at));
   // Searches and comparisons take turns, so that neither holds the other up.
   if (core_.context.positions == nullptr || !may_ask || (asked_search_ == nullptr && ask_search(searches_)))
     return;

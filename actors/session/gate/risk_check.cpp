@@ -230,14 +230,14 @@ risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const 
   if (rules != seen.passed)
     add_evidence(*rules, seen.request);
   if (const auto units = risk::units_to_bind(*rules, seen.request)) {
-    board->bind_units()(*units);
+    board->own().bind_units(*units);
     rules = board->rules();
   }
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     return own_exposure(context, *rules, key, instrument);
   };
   const auto check = rules == seen.passed ? risk::check_totals : risk::check_all;
-  return {check(*rules, seen.request, exposure, board->own_rates())};
+  return {check(*rules, seen.request, exposure, board->own().rates)};
 }
 
 std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) const {

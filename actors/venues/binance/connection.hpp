@@ -50,6 +50,9 @@ public:
       refuse_settings(hedge_mode_advice);
   }
 
+  /// Whether all assets back all positions. The account's totals are then in USD, and otherwise those of USDT alone.
+  [[nodiscard]] bool& has_shared_margin() noexcept { return has_shared_margin_; }
+
   /// Binance has warned the address: until then only cancels leave.
   void hold_until(base::time_point end) noexcept { held_until_ = std::max(held_until_, end); }
 
@@ -63,6 +66,7 @@ private:
   known_labels labels_;
   venues::rest::known_stops stops_;
   base::time_point held_until_{};
+  bool has_shared_margin_ = false;
 };
 
 } // namespace cafnode::binance

@@ -2,7 +2,6 @@
 #include "actors/venues/data_query.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 namespace cafnode::binance {
 
@@ -41,19 +40,6 @@ bool read_candles(const tree& result, const venues::venue_settings& /*own*/, std
   return read_candle_rows(result, 5, to);
 }
 
-/// A share's dividend is booked like funding.
-constexpr auto funding_types = std::to_array<std::string_view>({"FUNDING_FEE", "SPECIAL_FUNDING_FEE"});
-
-/// What a position costs beside the commission of its trades.
-constexpr auto fee_types = std::to_array<std::string_view>({"INSURANCE_CLEAR", "POSITION_LIMIT_INCREASE_FEE"});
-
-/// The trades have the first three. The others are rebates and transfers, which are no profit of a position.
-constexpr auto uncounted_types = std::to_array<std::string_view>(
-    {"REALIZED_PNL", "COMMISSION", "DELIVERED_SETTELMENT", "COMMISSION_REBATE", "API_REBATE", "FEE_RETURN",
-     "REFERRAL_KICKBACK", "WELCOME_BONUS", "CONTEST_REWARD", "BFUSD_REWARD", "TRANSFER", "INTERNAL_TRANSFER",
-     "CROSS_COLLATERAL_TRANSFER", "STRATEGY_UMFUTURES_TRANSFER", "AUTO_EXCHANGE", "COIN_SWAP_DEPOSIT",
-     "COIN_SWAP_WITHDRAW", "OPTIONS_PREMIUM_FEE", "OPTIONS_SETTLE_PROFIT"});
-
 /// It names no type, since a type that Binance adds would otherwise go unseen.
 std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& /*own*/) {
   if (at.part != 0)
@@ -68,23 +54,8 @@ bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<ve
   const bool is_last = std::ssize(result.items) < payments_per_page;
   at.page = is_last ? "" : result.items.back()["time"].text;
   at.listed_until_ms = is_last ? at.until_ms : venues::whole_in(result.items.back()["time"]) - 1;
-  for (const auto& row : result.items) {
-    const auto& type = row["incomeType"].text;
-    if (type.empty())
-      return false;
-    if (row["symbol"].text.empty() || std::ranges::contains(uncounted_types, type))
-      continue;
-    const auto known = to.size();
-    if (!read_payment_row(row, {"tranId", "symbol", "asset", "income", "time"}, to))
-      return false;
-    for (auto& payment : to | std::views::drop(known)) {
-      payment.id += '/' + type; // an ID is unique only within its type
-      payment.is_fee = !std::ranges::contains(funding_types, type);
-      if (payment.is_fee && !std::ranges::contains(fee_types, type))
-        payment.unknown_word = type.substr(0, 64);
-    }
-  }
-  return result.is_array();
+  return read_booking_rows(result, {"tranId", "symbol", "asset", "income", "time"}, "incomeType",
+                           venues::binance_bookings, to);
 }
 
 std::string_view why_no_leverage(base::numeric leverage, const venues::venue_settings& /*own*/) {

@@ -7,7 +7,7 @@ namespace cafnode::binance {
 namespace {
 
 constexpr const char* account_config_path = "/fapi/v1/accountConfig";
-constexpr key_set<1> account_config_keys{"accountConfig", 1, {"dualSidePosition"}};
+constexpr key_set<2> account_config_keys{"accountConfig", 1, {"dualSidePosition", "multiAssetsMargin"}};
 
 constexpr std::string_view time_step = "the exchange's time";
 constexpr std::string_view account_step = "the account's settings";
@@ -57,8 +57,9 @@ void handshake::on_account(const rest_outcome& answer) {
     rest_.fail_setup(*answer.failure);
   } else if (answer.failure) {
     fail(account_step, *answer.failure);
-  } else if (!in->walk(account_config_keys,
-                       [&](std::size_t, std::string_view name) { return in->flag(name, is_hedged); })) {
+  } else if (!in->walk(account_config_keys, [&](std::size_t key, std::string_view name) {
+               return in->flag(name, key == 0 ? is_hedged : link_.has_shared_margin());
+             })) {
     fail(account_step, rest_.unreadable(account_config_path, *in));
   } else {
     if (is_hedged)

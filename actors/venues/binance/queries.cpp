@@ -1,5 +1,6 @@
 #include "actors/venues/binance/queries.hpp"
 
+#include "actors/venues/account_figures.hpp"
 #include "actors/venues/binance/decode_market.hpp"
 #include "actors/venues/binance/encode.hpp"
 #include "actors/venues/binance/trade_history.hpp"
@@ -30,7 +31,11 @@ constexpr std::chrono::minutes whole_list_after_loss{1};   // so reconnects in a
 constexpr std::chrono::milliseconds whole_list_polled{10}; // while another connection asks for it
 constexpr std::chrono::seconds account_trades_every{3};    // of all connections with one key; each list weighs 30
 constexpr const char* any_symbol = "BTCUSDT"; // with none in use, its list still shows that orders can be read
-constexpr key_set<1> assets_keys{"account", 1, {"assets"}};
+// Behind the first, they are in the order of venues::read_balance_figure.
+constexpr key_set<6> assets_keys{"account",
+                                 1,
+                                 {"assets", "totalInitialMargin", "totalMaintMargin", "totalWalletBalance",
+                                  "totalMarginBalance", "availableBalance"}};
 constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
 
 venues::rest::call open_orders_call(std::string_view symbol) {
@@ -351,8 +356,11 @@ queries::request_id queries::balances() {
   if (id != 0)
     rest_.ask(symbol_call(balances_path, {}, 5), [this, id](const rest_outcome& outcome) {
       reader::mark assets = nullptr;
+      venues::balance_report total{"USD", {}, {}, {}};
       if (auto* in = outcome.result) {
-        if (!in->walk(assets_keys, [&](std::size_t, std::string_view) { return (assets = in->here()) != nullptr; }))
+        if (!in->walk(assets_keys, [&](std::size_t key, std::string_view) {
+              return key == 0 ? (assets = in->here()) != nullptr : venues::read_balance_figure(*in, key - 1, total);
+            }))
           return answer(id, rest_.unreadable(balances_path, *in), {});
         in->go_to(assets);
       }
@@ -360,7 +368,9 @@ queries::request_id queries::balances() {
       if (!list.failure && list.unreadable != 0) // a currency that is left out would look like zero
         list.failure =
             venues::request_failed{.request = id, .text = "a balance does not fit: it is 10^18 or more, or no number"};
-      answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
+      answer(id, list.failure,
+             venues::balances_listed{id, std::move(list.rows),
+                                     link_.has_shared_margin() ? std::optional{total} : std::nullopt});
     });
   return id;
 }

@@ -53,15 +53,24 @@ bool read_candles(const tree& result, const venues::venue_settings& own, std::ve
   return read_candle_rows(result["list"], own.bybit.category == venues::bybit_category::inverse ? 6 : 5, to);
 }
 
-std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
+std::optional<data_call> log_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
   if (at.part != 0 || own.bybit.category == venues::bybit_category::spot)
     return std::nullopt;
   return category_call("/v5/account/transaction-log", own)
-      .with("type", "SETTLEMENT")
       .with("startTime", at.from_ms)
       .with("endTime", at.until_ms)
       .with("limit", 50)
       .with("cursor", at.page);
+}
+
+std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
+  return log_call(at, own).transform([](data_call call) { return call.with("type", "SETTLEMENT"); });
+}
+
+bool read_log(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
+  at.page = result["list"].items.empty() ? "" : unescaped_cursor(result["nextPageCursor"].text);
+  return read_booking_rows(result["list"], {"id", "symbol", "currency", "change", "transactionTime"}, "type",
+                           venues::bybit_bookings, to);
 }
 
 bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
@@ -75,7 +84,7 @@ std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue
 
 } // namespace
 
-const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   nullptr,       &candles_call,
-                                           &read_candles, &funding_call, &read_funding, &why_no_leverage};
+const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   nullptr,          &candles_call, &read_candles,
+                                           &funding_call, &read_funding, &why_no_leverage, &log_call,     &read_log};
 
 } // namespace cafnode::bybit

@@ -83,6 +83,22 @@ bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<ve
   return is_read;
 }
 
+/// One page for each currency, since Deribit allows only eight of these calls at once.
+std::optional<data_call> log_call(const venues::funding_cursor& at, const venues::venue_settings& /*own*/) {
+  if (at.part >= perpetual_currencies.size())
+    return std::nullopt;
+  return data_call{"private/get_transaction_log"}
+      .with("currency", perpetual_currencies.at(at.part))
+      .with("start_timestamp", at.from_ms)
+      .with("end_timestamp", at.until_ms)
+      .with("count", 250);
+}
+
+bool read_log(const tree& result, venues::funding_cursor& /*at*/, std::vector<venues::funding_payment>& to) {
+  return read_booking_rows(result["logs"], {"id", "instrument_name", "currency", "change", "timestamp"}, "type",
+                           venues::deribit_bookings, to);
+}
+
 data_call delivery_call(const std::string& currency, const std::string& page) {
   return data_call{"private/get_settlement_history_by_currency"}
       .with("currency", currency)
@@ -106,8 +122,8 @@ std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue
 
 } // namespace
 
-const venues::data_dialect dialect_of_data{&stats_calls,   &read_stats,     &stats_in_ticker, &candles_call,
-                                           &read_candles,  &funding_call,   &read_funding,    &why_no_leverage,
-                                           &delivery_call, &read_deliveries};
+const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   &stats_in_ticker, &candles_call,
+                                           &read_candles, &funding_call, &read_funding,    &why_no_leverage,
+                                           &log_call,     &read_log,     &delivery_call,   &read_deliveries};
 
 } // namespace cafnode::deribit

@@ -41,7 +41,8 @@ struct scratch {
 // Followed on every connection with a login: without them nobody would hear of orders and fills.
 inline constexpr std::string_view own_orders_channel = "user.orders.any.any.raw";
 inline constexpr std::string_view own_trades_channel = "user.trades.any.any.raw";
-// Followed there too, where there is room: it announces maintenance.
+// Followed there too, where there is room. They tell of positions that are moved without a trade, and of maintenance.
+inline constexpr std::string_view liquidation_channel = "user.liquidation";
 inline constexpr std::string_view platform_channel = "platform_state";
 
 [[nodiscard]] std::vector<std::string> channels_of(venues::auth_method auth, std::span<const std::string> configured);

@@ -33,9 +33,10 @@ std::vector<std::string> channels_of(venues::auth_method auth, std::span<const s
   if (auth != venues::auth_method::none)
     channels = {std::string{own_orders_channel}, std::string{own_trades_channel}};
   channels.insert(channels.end(), configured.begin(), configured.end());
-  if (auth != venues::auth_method::none && channels.size() < channels_max &&
-      std::ranges::count(configured, platform_channel) == 0)
-    channels.emplace_back(platform_channel);
+  for (const auto channel : {liquidation_channel, platform_channel})
+    if (auth != venues::auth_method::none && channels.size() < channels_max &&
+        !std::ranges::contains(configured, channel))
+      channels.emplace_back(channel);
   return channels;
 }
 

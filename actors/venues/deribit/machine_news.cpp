@@ -1,4 +1,5 @@
 #include "actors/venues/deribit/machine.hpp"
+#include "actors/venues/deribit/position_move.hpp"
 #include "actors/venues/forced_trade.hpp"
 
 namespace cafnode::deribit {
@@ -162,6 +163,8 @@ decode_fault protocol_machine::tell_raw(const channel_entry& channel, venues::ou
   std::string_view text;
   if (auto fault = memory_of_thread().decoder.read_raw(text))
     return fault;
+  if (auto move = channel.name == liquidation_channel ? position_move_in(text) : std::nullopt)
+    out.emit(venues::upkeep_failed{venues::forced_trade_text("Deribit", *move, liquidation_channel), {}, move});
   out.emit(venues::raw_notification{channel.name, text});
   return std::nullopt;
 }

@@ -51,17 +51,28 @@ bool read_candles(const tree& result, const venues::venue_settings& own, std::ve
   return read_candle_rows(result, own.okx.market == venues::okx_market::spot ? 5 : 6, to);
 }
 
-std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
-  if (at.part != 0 || own.okx.market != venues::okx_market::swap)
+std::optional<data_call> log_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
+  if (at.part != 0 || own.okx.market == venues::okx_market::spot)
     return std::nullopt;
   const bool is_recent = at.now_ms - at.from_ms < recent_bills.count();
   // OKX does not say whether the ends of a span belong to it.
   return data_call{is_recent ? "/api/v5/account/bills" : "/api/v5/account/bills-archive"}
-      .with("instType", "SWAP")
-      .with("type", "8")
+      .with("instType", word_of(own.okx.market))
       .with("begin", at.from_ms - 1)
       .with("end", at.until_ms + 1)
       .with("after", at.page);
+}
+
+std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& own) {
+  if (own.okx.market != venues::okx_market::swap)
+    return std::nullopt;
+  return log_call(at, own).transform([](data_call call) { return call.with("type", "8"); });
+}
+
+bool read_log(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
+  constexpr std::size_t bills_per_page = 100;
+  at.page = result.items.size() < bills_per_page ? "" : result.items.back()["billId"].text;
+  return read_booking_rows(result, {"billId", "instId", "ccy", "balChg", "ts"}, "type", venues::okx_bookings, to);
 }
 
 bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
@@ -75,7 +86,7 @@ std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue
 
 } // namespace
 
-const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   nullptr,       &candles_call,
-                                           &read_candles, &funding_call, &read_funding, &why_no_leverage};
+const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   nullptr,          &candles_call, &read_candles,
+                                           &funding_call, &read_funding, &why_no_leverage, &log_call,     &read_log};
 
 } // namespace cafnode::okx

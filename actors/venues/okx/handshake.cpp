@@ -32,6 +32,9 @@ std::string_view why_unfit(const account_row& account, const venues::okx_setting
   if (!is_spot && account.level == "1")
     return "the account is in spot mode, which has no swaps and futures: change the account mode at OKX, or set "
            "okx.market: spot";
+  if (!is_spot && account.level == "4")
+    return "the account is in portfolio margin, where OKX does not hold a reduce-only order to the position, so a "
+           "stop could open one: change to futures mode or multi-currency margin at OKX";
   if (may_trade_on_margin(settings) && (account.level == "1" || account.level == "2"))
     return "spot orders of this account would be margin orders, which are not supported: set okx.trade_mode: cash";
   if (is_spot && account.has_shared_margin() && account.borrows() && !may_trade_on_margin(settings))

@@ -18,6 +18,7 @@ struct check_settings {
   std::function<void(std::string_view label)> placing; // before the first order with this label leaves
   std::shared_ptr<session::recording::recording_file> recording; // may be null
   std::function<void(const std::string&)> warn{};                // of what a node would raise an alarm about
+  bool trades = false;                                           // it opens a position too
 };
 
 /// The check's connection with its orders: paces and fences them, and takes them away at the end.
@@ -59,6 +60,7 @@ public:
   [[nodiscard]] bool is_interrupted() const { return settings_.interruptions() > (is_cleaning_ ? 1 : 0); }
 
   [[nodiscard]] std::chrono::milliseconds lag() const;
+  [[nodiscard]] std::int64_t exchange_ms() const;
 
   [[nodiscard]] const std::vector<tracked_order>& orders() const noexcept { return tracker_.orders(); }
 
@@ -86,7 +88,6 @@ private:
   reply look_up(std::size_t index);
   [[nodiscard]] std::chrono::milliseconds overdue(const tracked_order& order) const;
   void settle(std::size_t index);
-  [[nodiscard]] std::int64_t exchange_ms() const;
 
   check_settings settings_;
   order_tracker tracker_;

@@ -36,6 +36,19 @@ void count_interruption(int signal) {
     interruptions = interruptions + 1;
 }
 
+void catch_interruptions() {
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP})
+    std::signal(signal, count_interruption);
+  std::signal(SIGPIPE, SIG_IGN); // whoever reads may go while an order rests
+}
+
+/// Null without a path.
+base::result<std::shared_ptr<session::recording::recording_file>, std::string> open_recording(const std::string& path) {
+  if (path.empty())
+    return std::shared_ptr<session::recording::recording_file>{};
+  return session::recording::recording_file::open(path);
+}
+
 std::ptrdiff_t count_findings(const check_report& report, exchange_check::verdict wanted) {
   return std::ranges::count_if(report.findings, [wanted](const auto& each) { return each.outcome.verdict == wanted; });
 }
@@ -106,13 +119,16 @@ std::string report_json(const check_report& report, const exchange_check::check_
 
 /// On standard error, in either form of output.
 void warn_of_orders(const check_report& report, const std::string& instrument) {
+  if (report.may_leave_position)
+    base::write_error(printable(fmt::format("A POSITION MAY BE LEFT in {}. Close it at the exchange.", instrument)) +
+                      "\n");
   for (const auto& each : report.orders) {
     if (!each.is_over)
       base::write_error(printable(fmt::format("AN ORDER {} LEFT OPEN in {}: label {}{}. Cancel it at the exchange.",
                                               each.order_id.empty() ? "MAY BE" : "IS", instrument, each.label,
                                               each.order_id.empty() ? "" : ", id " + each.order_id)) +
                         "\n");
-    if (!each.latest.filled.is_zero())
+    if (!each.latest.filled.is_zero() && (report.trade_label.empty() || !each.label.starts_with(report.trade_label)))
       base::write_error(printable(fmt::format("AN ORDER HAS TRADED: {} of {} were bought under the label {}.",
                                               each.latest.filled.to_string(), instrument, each.label)) +
                         "\n");
@@ -120,7 +136,7 @@ void warn_of_orders(const check_report& report, const std::string& instrument) {
 }
 
 exit_code code_of(const check_report& report) {
-  if (!std::ranges::all_of(report.orders, &tracked_order::is_over))
+  if (report.may_leave_position || !std::ranges::all_of(report.orders, &tracked_order::is_over))
     return exit_code::order_left;
   if (interruptions != 0)
     return exit_code::interrupted;
@@ -148,24 +164,22 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
   if (instrument.empty())
     return fail(chosen, ctl_fault{exit_code::usage, "usage", "this market has no instrument that is always there",
                                   "name one with --instrument"});
-  std::shared_ptr<session::recording::recording_file> recording;
-  if (!request.record.empty()) {
-    auto opened = session::recording::recording_file::open(request.record);
-    if (!opened)
-      return fail(chosen, ctl_fault{exit_code::usage, "usage", opened.fault(), {}});
-    recording = std::move(opened).value();
-  }
+  const auto recorded_in = request.record.empty() && request.trades ? exchange.name + "-trade.jsonl" : request.record;
+  const auto opened = open_recording(recorded_in);
+  if (!opened)
+    return fail(chosen, ctl_fault{exit_code::usage, "usage", opened.fault(), {}});
+  const auto& recording = opened.value();
   const auto tell = [&chosen](const std::string& line) {
     if (!chosen.as_json)
       base::write_error(printable(line) + "\n");
   };
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP})
-    std::signal(signal, count_interruption);
-  std::signal(SIGPIPE, SIG_IGN); // whoever reads may go while an order rests
+  catch_interruptions();
   tell(fmt::format("checking {} at {}:{}{}", exchange.name, exchange.url.host, exchange.url.port,
                    proxy ? " through " + proxy->name : ""));
   if (const auto unused = conf::unused_proxy_variables({}); !proxy && !unused.empty())
     tell(fmt::format("warning: {}: {}", unused, conf::proxy_variables_advice));
+  if (recording)
+    tell("recording its frames in " + recorded_in + ", without secrets");
   const tool_clock clock;
   const exchange_check::check_settings settings{
       exchange,
@@ -180,7 +194,8 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
       [&tell, last = std::string{}](const std::string& text) mutable {
         if (std::exchange(last, text) != text) // each login repeats it
           tell("warning: " + text);
-      }};
+      },
+      request.trades};
   const auto report = exchange_check::run_check(settings);
   if (recording && recording->has_ended())
     base::write_error("the recording has ended early: it is full, or the disk is\n");

@@ -14,7 +14,8 @@ struct exchange_check_request {
   std::string connection; // whose key and proxies are used; empty: the first with a login
   std::string instrument; // empty: the venue's usual one
   bool is_live = false;   // any host may be dialled
-  std::string record{};   // the file for its frames; empty: none
+  std::string record{};   // the file for its frames; empty: none, unless it trades
+  bool trades = false;
 };
 
 /// Ends with `failed` if an assumption fails, and with `order_left` whenever an order may still be open.

@@ -5,6 +5,7 @@
 #include "apps/ctl/check/book_check.hpp"
 #include "apps/ctl/check/stop_check.hpp"
 #include "apps/ctl/check/timer_check.hpp"
+#include "apps/ctl/check/trade_check.hpp"
 
 #include <fmt/format.h>
 
@@ -138,14 +139,17 @@ public:
     for (const std::string_view name : {"stop", "stop_after_loss", "timer_spares_stops"})
       if (venue_.orders.has_cancel_timer || name != "timer_spares_stops")
         report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
-    note("amend_includes_fills", {verdict::not_checked, "it takes a partly filled order, and the check never trades"});
+    note("amend_includes_fills", {verdict::not_checked, "it takes a partly filled order, and the check makes none"});
+    if (session_.settings().trades)
+      for (const auto name : trade_check::findings)
+        report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
   }
 
   check_report run() {
     for (const auto step :
          {&procedure::log_in, &procedure::read_account, &procedure::read_instruments, &procedure::read_price,
-          &procedure::follow_book, &procedure::place, &procedure::amend, &procedure::cancel, &procedure::try_marker,
-          &procedure::send_late, &procedure::try_stop, &procedure::try_loss, &procedure::try_timer})
+          &procedure::place, &procedure::amend, &procedure::cancel, &procedure::try_marker, &procedure::send_late,
+          &procedure::try_stop, &procedure::trade, &procedure::try_loss, &procedure::try_timer})
       if (session_.is_interrupted() || !(this->*step)())
         break;
     if (!lags_.empty())
@@ -155,6 +159,7 @@ public:
       note("stream_lag", assess_stream_lag(session_.times()));
     }
     session_.clean_up();
+    report_.may_leave_position = trade_ && !trade_->close_position();
     if (session_.settings().interruptions() == 0 && !venue_.orders.has_cancel_timer)
       confirm_switch();
     report_.orders = session_.orders();
@@ -288,14 +293,11 @@ private:
     feed.wait([&lowest] { return !lowest.is_zero(); }, settings.timeout);
     const auto order = far_order_of(rules_, lowest);
     order_ = order.value_or(far_order{});
+    if (order)
+      note("book_chain", check_book_chain(settings));
     return note("price",
                 held_if(order.has_value(), fmt::format("{} is at {}", instrument(), lowest.to_string()),
                         lowest.is_zero() ? "no ticker came in time" : "its rules leave no price far below the market"));
-  }
-
-  bool follow_book() {
-    note("book_chain", check_book_chain(session_.settings()));
-    return true;
   }
 
   /// Empty: the order rests, or the exchange has at least named it.
@@ -436,6 +438,16 @@ private:
     return session_.connection().is_ready();
   }
 
+  bool trade() {
+    if (!session_.settings().trades)
+      return true;
+    report_.trade_label = label_ + std::string{trade_label_sign};
+    trade_.emplace(session_, rules_, order_.amount, label_).run([this](std::string_view name, assessment outcome) {
+      note(name, std::move(outcome));
+    });
+    return session_.connection().is_ready();
+  }
+
   bool try_loss() {
     const auto stop = has_stops_ ? place_stop(session_, order_, label_ + "7")
                                  : waiting_stop{base::failure{std::string{"see the check `stop`"}}};
@@ -512,6 +524,7 @@ private:
   bool may_be_short_ = true;
   bool has_stops_ = false; // one was placed and cancelled
   std::vector<lag_sample> lags_;
+  std::optional<trade_check> trade_;
   check_report report_;
 };
 

@@ -100,6 +100,10 @@ base::result<target, ctl_fault> find_target(const ctl::exchange_check_request& r
   if (!chosen)
     return base::failure{chosen.fault()};
   const auto& exchange = chosen.value();
+  if (const auto host = live_host_of(exchange); !host.empty() && request.trades)
+    return base::failure{ctl_fault{exit_code::not_allowed, "not_a_testnet",
+                                   host + " is neither this machine nor a known testnet",
+                                   "--trade opens a position, so it runs only at a testnet"}};
   if (const auto host = live_host_of(exchange); !host.empty() && !request.is_live)
     return base::failure{ctl_fault{exit_code::not_allowed, "not_a_testnet",
                                    host + " is neither this machine nor a known testnet",

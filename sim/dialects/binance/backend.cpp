@@ -101,7 +101,7 @@ void backend::pay_funding(std::string_view account) {
   }
 }
 
-void backend::liquidate(std::string_view account, std::string_view how) {
+void backend::liquidate(std::string_view account, std::string_view how, std::int64_t percent) {
   for (const auto& [name, held] : open_positions(account)) {
     listing& at = listing_of(*held.on);
     const std::int64_t now = now_ms(host_);
@@ -113,7 +113,7 @@ void backend::liquidate(std::string_view account, std::string_view how) {
                   .position_idx = held.position_idx,
                   .time_in_force = "IOC",
                   .price = floor_to(at.mark, held.on->tick),
-                  .qty = absolute(held.size),
+                  .qty = part_of(held.size, percent, at.what),
                   .created_ms = now,
                   .updated_ms = now};
     report_order(name, row, "NEW");

@@ -59,7 +59,7 @@ public:
 
   /// Each is for one account, or for all if it is empty. A liquidation closes every position at the mark price.
   void pay_funding(std::string_view account);
-  void liquidate(std::string_view account, std::string_view how);
+  void liquidate(std::string_view account, std::string_view how, std::int64_t percent);
   void forget_closed(std::string_view account);
 
   /// `to` hears of each change of a level of a book, while the engine works.

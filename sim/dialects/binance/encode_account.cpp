@@ -135,9 +135,10 @@ std::string encode_account_update(const position_row& held, numeric mark, numeri
 }
 
 std::string encode_funding_fee(const symbol_row& on, const funding_payment& paid) {
-  return fmt::format(R"({{"symbol":"{}","incomeType":"FUNDING_FEE","income":"{}","asset":"{}","info":"FUNDING_FEE",)"
-                     R"("time":{},"tranId":{},"tradeId":""}})",
-                     on.symbol, money(paid.amount), on.quote, paid.at_ms(), paid.id);
+  return fmt::format(R"({{"symbol":"{0}","incomeType":"{5}","income":"{1}","asset":"{2}","info":"{5}",)"
+                     R"("time":{3},"tranId":{4},"tradeId":""}})",
+                     on.symbol, money(paid.amount), on.quote, paid.at_ms(), paid.id,
+                     paid.word.empty() ? "FUNDING_FEE" : paid.word.c_str());
 }
 
 std::string encode_algo(const algo_row& row) {

@@ -173,8 +173,8 @@ std::string list_income(query& asked) {
       if (each.at <= then && std::ranges::count(symbols, each.row.order.on) > 0 &&
           range.takes(each.row.id, each.row.order.updated_ms))
         by_time.emplace(each.row.order.updated_ms, encode_commission(each.row));
-  if (type.empty() || type == "FUNDING_FEE")
-    for (const funding_payment& each : asked.exchange.core().accounts().funding_of(asked.tag.account))
+  for (const funding_payment& each : asked.exchange.core().accounts().funding_of(asked.tag.account))
+    if (type.empty() || type == (each.word.empty() ? "FUNDING_FEE" : each.word.c_str()))
       if (const symbol_row& on = asked.exchange.symbols()[each.on]; each.at.steady <= then &&
                                                                     std::ranges::count(symbols, &on) > 0 &&
                                                                     range.takes(std::to_string(each.id), each.at_ms()))

@@ -67,22 +67,31 @@ status backend::refuse(const order_request& asked, refusal why) {
   return status_of(why);
 }
 
-void backend::settle_positions(std::string_view account, std::string_view type) {
+void backend::settle_positions(std::string_view account, std::string_view type, std::int64_t percent) {
   for (const auto& [name, state] : accounts_)
     for (const symbol_row& on : symbols_)
       for (int idx = 0; idx <= 2 && (account.empty() || account == name); ++idx)
         if (const auto held = state.records.position(on, idx, base::time_point::max()); !held.size.is_zero())
-          settle(name, held, type);
+          settle(name, held, type, percent);
 }
 
-void backend::settle(const std::string& account, const position_row& held, std::string_view type) {
+void backend::settle(const std::string& account, const position_row& held, std::string_view type,
+                     std::int64_t percent) {
   const symbol_row& on = *held.on;
   const bool is_funding = type == "Funding";
-  execution_row row{.id = uuid_of(~++seq_), .type = type, .qty = absolute(held.size), .at_ms = now_ms(host_)};
+  execution_row row{.id = uuid_of(~++seq_),
+                    .type = type,
+                    .qty = part_of(held.size, percent, listing_of(on).what),
+                    .at_ms = now_ms(host_)};
   row.price = row.mark = floor_to(listing_of(on).mark, on.tick);
+  const bool opens = type == "ForwardSplitOpen"; // two for one
+  if (opens) {
+    row.qty += row.qty;
+    row.price = floor_to(scale(row.price, 1, 2), on.tick);
+  }
   row.order = {.on = &on,
                .id = uuid_of(~++seq_),
-               .is_buy = (held.size > numeric{}) == is_funding,
+               .is_buy = (held.size > numeric{}) == (is_funding || opens),
                .position_idx = held.position_idx,
                .status = "Filled"};
   auto& owner = *engine_.accounts().of(account);
@@ -103,6 +112,8 @@ void backend::settle(const std::string& account, const position_row& held, std::
                                                                   {"position", held.size.to_string()},
                                                                   {"fee", row.fee.to_string()}});
   keep_execution(account, std::move(row));
+  if (type == "ForwardSplitSettle")
+    settle(account, held, "ForwardSplitOpen", percent);
 }
 
 void backend::forget_closed(std::string_view account, bool frees_labels) {

@@ -57,7 +57,7 @@ public:
 
   /// Writes a row of `type` for each position of `account` (empty: of everybody). Funding costs a fee; any other type
   /// closes the position at the mark price.
-  void settle_positions(std::string_view account, std::string_view type);
+  void settle_positions(std::string_view account, std::string_view type, std::int64_t percent = 100);
 
   /// What a restart does: order/realtime loses the closed orders.
   void forget_closed(std::string_view account, bool frees_labels);
@@ -83,7 +83,7 @@ private:
   void on_user_trade(const user_trade& made) override;
   void keep_order(const std::string& account, const order_row& row);
   void keep_execution(const std::string& account, execution_row row);
-  void settle(const std::string& account, const position_row& held, std::string_view type);
+  void settle(const std::string& account, const position_row& held, std::string_view type, std::int64_t percent);
 
   host_services& host_;
   const settings& options_;

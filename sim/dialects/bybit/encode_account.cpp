@@ -159,13 +159,14 @@ std::string encode_order_ids(std::string_view id, std::string_view label) {
 
 std::string encode_settlement(const symbol_row& on, const funding_payment& paid) {
   return fmt::format(
-      R"({{"id":"{0}_{1}","symbol":"{0}","category":"{2}","side":"{3}","transactionTime":"{4}","type":"SETTLEMENT",)"
-      R"("transSubType":"","qty":"{5}","size":"{6}","currency":"{7}","tradePrice":"{8}","funding":"{9}","fee":"0",)"
-      R"("cashFlow":"0","change":"{9}","cashBalance":"{10}","feeRate":"{11}","bonusChange":"","tradeId":"",)"
+      R"({{"id":"{0}_{1}","symbol":"{0}","category":"{2}","side":"{3}","transactionTime":"{4}","type":"{12}",)"
+      R"("transSubType":"","qty":"{5}","size":"{6}","currency":"{7}","tradePrice":"{8}","funding":"{13}","fee":"0",)"
+      R"("cashFlow":"{14}","change":"{9}","cashBalance":"{10}","feeRate":"{11}","bonusChange":"","tradeId":"",)"
       R"("orderId":"","orderLinkId":"","extraFees":""}})",
       on.symbol, paid.id, name_of(on.group), paid.size > numeric{} ? "Buy" : "Sell", paid.at_ms(),
       absolute(paid.size).to_string(), paid.size.to_string(), on.settle, paid.mark.to_string(), paid.amount.to_string(),
-      paid.balance.to_string(), paid.rate.to_string());
+      paid.balance.to_string(), paid.rate.to_string(), paid.word.empty() ? "SETTLEMENT" : paid.word.c_str(),
+      paid.word.empty() ? paid.amount.to_string() : "", paid.word.empty() ? "0" : paid.amount.to_string());
 }
 
 } // namespace cafnode::sim::bybit

@@ -312,7 +312,8 @@ std::string list_transactions(query& asked) {
   const auto& all = asked.exchange.core().accounts().funding_of(asked.account);
   for (auto each = all.rbegin(); each != all.rend() && !rows.is_full(); ++each) {
     const symbol_row& on = asked.exchange.symbols()[each->on];
-    if (each->at.steady <= then && span.has(each->at_ms()) && allows("type", "SETTLEMENT") &&
+    if (each->at.steady <= then && span.has(each->at_ms()) &&
+        allows("type", each->word.empty() ? "SETTLEMENT" : each->word.c_str()) &&
         allows("category", name_of(on.group)) && allows("currency", on.settle) && allows("baseCoin", on.base) &&
         rows.wants(each->id))
       rows.add(each->id, encode_settlement(on, *each));

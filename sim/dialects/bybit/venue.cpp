@@ -94,7 +94,15 @@ public:
     if (fault.type == fault_type::funding)
       exchange_.settle_positions(*account, "Funding");
     if (const auto how = fault.text("how", ""); fault.type == fault_type::liquidate)
-      exchange_.settle_positions(*account, how == "adl" ? "AdlTrade" : how == "settlement" ? "Delivery" : "BustTrade");
+      exchange_.settle_positions(*account,
+                                 how == "adl"          ? "AdlTrade"
+                                 : how == "settlement" ? "Delivery"
+                                 : how == "split"      ? "ForwardSplitSettle"
+                                                       : "BustTrade",
+                                 fault.number("percent", 100));
+    if (fault.type == fault_type::book)
+      exchange_.core().accounts().book_for_positions(*account, fault.text("word", ""),
+                                                     numeric::parse(fault.text("amount", "")).value(), host_.now());
     publish_private(host_, exchange_);
   }
 

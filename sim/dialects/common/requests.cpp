@@ -76,7 +76,8 @@ std::vector<fault_type> usual_faults(std::initializer_list<fault_type> more) {
                               late_instruments,
                               forget_orders,
                               funding,
-                              liquidate};
+                              liquidate,
+                              fault_type::book};
   all.insert(all.end(), more);
   return all;
 }

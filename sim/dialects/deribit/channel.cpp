@@ -85,7 +85,8 @@ bool read_user(const words& parts, channel& made, const listings& floor) {
       made.currency = "any";
     return is_currency(made.currency);
   }
-  if (parts.size() >= 2 && parts.size() <= 3 && is_one_of<3>(parts[1], {"lock", "access_log", "mmp_trigger"})) {
+  if (parts.size() >= 2 && parts.size() <= 3 &&
+      is_one_of<4>(parts[1], {"lock", "access_log", "mmp_trigger", "liquidation"})) {
     made.family = channel_family::user_silent;
     return (parts[1] == "mmp_trigger") == (parts.size() == 3);
   }

@@ -19,7 +19,7 @@ enum class channel_family : std::uint8_t {
   user_trades,
   user_changes,
   user_portfolio,
-  user_silent, // user.lock, user.access_log, user.mmp_trigger: can be subscribed, nothing ever comes
+  user_silent, // user.lock, user.access_log, user.mmp_trigger, user.liquidation: no trade sends anything
   platform_state,
   public_methods_state,
   instrument_state,

@@ -27,8 +27,13 @@ public:
   /// How old the answers of open-order and state queries are, up to 30 s; may be set for one call alone.
   virtual void set_query_lag(std::chrono::milliseconds lag) = 0;
 
-  /// Closes every position of an account, or of all accounts if it is empty.
-  virtual void liquidate(std::string_view account, base::moment now) = 0;
+  /// Closes that part of every position of an account, or of all accounts if it is empty. With a `state` of the channel
+  /// user.liquidation, it is moved away without a trade.
+  virtual void liquidate(std::string_view account, base::moment now, std::int64_t percent, std::string_view state) = 0;
+
+  /// See ledger::book_for_positions.
+  virtual void book_for_positions(std::string_view account, const std::string& word, numeric amount,
+                                  base::moment now) = 0;
 
   /// Settles the funding of their perpetuals.
   virtual void pay_funding(std::string_view account, base::moment now) = 0;

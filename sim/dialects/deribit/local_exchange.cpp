@@ -4,6 +4,8 @@
 #include "sim/dialects/deribit/instruments.hpp"
 #include "sim/dialects/deribit/make_exchange.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace cafnode::sim {
@@ -227,13 +229,36 @@ void local_exchange::set_maintenance(bool on, base::moment now) {
     market_feeds_.announce("platform_state", boost::json::object{{"maintenance", on}}, out_);
 }
 
-void local_exchange::liquidate(std::string_view account, base::moment now) {
+void local_exchange::liquidate(std::string_view account, base::moment now, std::int64_t percent,
+                               std::string_view state) {
   now_ = now;
-  for (const auto& [name, owner] : engine_.accounts().all())
-    for (const auto& [on, held] : owner.positions)
-      if (!held.size.is_zero() && (account.empty() || account == name))
-        audit_.on_liquidation(engine_.matcher().liquidate(name, on, now), engine_.instruments().at(on).what);
+  ledger& money = engine_.accounts();
+  for (const auto& [name, owner] : money.all())
+    for (const auto& [on, held] : owner.positions) {
+      if (held.size.is_zero() || (!account.empty() && account != name))
+        continue;
+      const listing& at = engine_.instruments().at(on);
+      if (state.empty()) {
+        audit_.on_liquidation(engine_.matcher().liquidate(name, on, now, percent), at.what);
+        continue;
+      }
+      const bool is_buy = held.size < numeric{};
+      const auto amount = part_of(held.size, percent, at.what);
+      const auto price = floor_to(at.mark, at.what.tick);
+      const auto booked = money.book(*money.of(name), on, is_buy ? side::buy : side::sell, amount, price, false);
+      out_.push_back(
+          {"user.liquidation", name,
+           fmt::format(R"({{"state":"{}","user_id":{},"instrument_name":"{}","direction":"{}","amount":{},)"
+                       R"("price":{},"currency":"{}","commission":{},"timestamp":{}}})",
+                       state, owner.user_id, at.what.name, is_buy ? "buy" : "sell", amount.to_string(),
+                       price.to_string(), at.what.settlement, booked.fee.to_string(), base::to_unix_ms(now.wall))});
+    }
   user_feeds_.end_step(out_);
+}
+
+void local_exchange::book_for_positions(std::string_view account, const std::string& word, numeric amount,
+                                        base::moment now) {
+  engine_.accounts().book_for_positions(account, word, amount, now);
 }
 
 void local_exchange::execute_late(const std::string& method, std::chrono::milliseconds by) {

@@ -53,7 +53,8 @@ public:
 
   void set_query_lag(std::chrono::milliseconds lag) override { engine_.orders().set_query_lag(lag); }
 
-  void liquidate(std::string_view account, base::moment now) override;
+  void liquidate(std::string_view account, base::moment now, std::int64_t percent, std::string_view state) override;
+  void book_for_positions(std::string_view account, const std::string& word, numeric amount, base::moment now) override;
   void execute_late(const std::string& method, std::chrono::milliseconds by) override;
 
 private:

@@ -97,7 +97,7 @@ rpc_answer settlement_history(trading_rooms& rooms, request& asked) {
     return failed(asked.in.why());
   const auto& paid = rooms.money.funding_of(asked.who.account);
   for (auto each = paid.rbegin(); each != paid.rend() && type == "settlement"; ++each)
-    if (each->at_ms() <= until_ms && rows.wants(each->id, each->on, each->at.steady))
+    if (each->word.empty() && each->at_ms() <= until_ms && rows.wants(each->id, each->on, each->at.steady))
       rows.add({{"type", type},
                 {"timestamp", each->at_ms()},
                 {"instrument_name", rooms.floor.at(each->on).what.name},
@@ -122,8 +122,30 @@ rpc_answer settlement_history(trading_rooms& rooms, request& asked) {
   return rows.finish("settlements", "none");
 }
 
+/// It has funding and what the fault `book` has added, but no trades.
+rpc_answer transaction_log(trading_rooms& rooms, request& asked) {
+  history_page rows{rooms, asked, false};
+  const auto from_ms = asked.in.maybe_whole("start_timestamp").value_or(0);
+  const auto until_ms = asked.in.maybe_whole("end_timestamp").value_or(std::numeric_limits<std::int64_t>::max());
+  if (asked.in.failed())
+    return failed(asked.in.why());
+  const auto& paid = rooms.money.funding_of(asked.who.account);
+  for (auto each = paid.rbegin(); each != paid.rend(); ++each)
+    if (each->at_ms() >= from_ms && each->at_ms() <= until_ms && rows.wants(each->id, each->on, each->at.steady))
+      rows.add({{"id", each->id},
+                {"type", each->word.empty() ? "settlement" : each->word.c_str()},
+                {"timestamp", each->at_ms()},
+                {"instrument_name", rooms.floor.at(each->on).what.name},
+                {"currency", rooms.floor.at(each->on).what.settlement},
+                {"position", rooms.writer.number(each->size)},
+                {"change", rooms.writer.number(each->amount)},
+                {"balance", rooms.writer.number(each->balance)}});
+  return rows.finish("logs", nullptr);
+}
+
 constexpr auto history_entries = std::to_array<method_entry>({
     {"private/get_trigger_order_history", trigger_history},
+    {"private/get_transaction_log", transaction_log},
     {"private/get_settlement_history_by_currency", settlement_history<false>},
     {"private/get_settlement_history_by_instrument", settlement_history<true>},
 });

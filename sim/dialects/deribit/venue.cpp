@@ -76,7 +76,8 @@ public:
   void on_fault(const fault_spec& fault, bool begins) override {
     if (fault.type == fault_type::expire_tokens && fault.target.connection == 0)
       core_.accounts.expire_account(fault.target.account, host_.now().steady);
-    if ((fault.type == fault_type::liquidate || fault.type == fault_type::funding) && begins)
+    if ((fault.type == fault_type::liquidate || fault.type == fault_type::funding || fault.type == fault_type::book) &&
+        begins)
       settle(fault);
     if (fault.type == fault_type::maintenance) {
       feeds_.publish({"platform_state", "", json_text(boost::json::object{{"maintenance", begins}})});
@@ -105,10 +106,14 @@ private:
     const std::string account{one != nullptr ? one->account() : std::string_view{fault.target.account}};
     if (core_.inside == nullptr || (fault.target.connection != 0 && account.empty()))
       return;
+    const auto how = fault.text("how", "");
     if (fault.type == fault_type::funding)
       core_.inside->pay_funding(account, host_.now());
+    else if (fault.type == fault_type::book)
+      core_.inside->book_for_positions(account, fault.text("word", ""),
+                                       numeric::parse(fault.text("amount", "")).value(), host_.now());
     else
-      core_.inside->liquidate(account, host_.now());
+      core_.inside->liquidate(account, host_.now(), fault.number("percent", 100), how == "lsp" ? "lsp_transfer" : "");
     feeds_.pump();
   }
 
@@ -189,7 +194,8 @@ const venue& describe_deribit() {
                                         stop_heartbeats,
                                         clock_offset,
                                         funding,
-                                        liquidate},
+                                        liquidate,
+                                        fault_type::book},
                              .make_settings = [] { return std::make_unique<settings>(); },
                              .make_dialect = make_deribit,
                              .logs_requests = false};

@@ -124,13 +124,14 @@ void backend::pay_funding(std::string_view account) {
   }
 }
 
-void backend::liquidate(std::string_view account, std::string_view how) {
+void backend::liquidate(std::string_view account, std::string_view how, std::int64_t percent) {
   for (const auto& [name, held] : open_positions(account))
-    close_position(name, held, how);
+    close_position(name, held, how, percent);
 }
 
 /// By an order of the system's, whose trade has a negative id.
-void backend::close_position(const std::string& account, const position_row& held, std::string_view how) {
+void backend::close_position(const std::string& account, const position_row& held, std::string_view how,
+                             std::int64_t percent) {
   listing& at = listing_of(*held.on);
   order_row row{.on = held.on,
                 .id = engine_.reserve_order_id(at),
@@ -141,8 +142,9 @@ void backend::close_position(const std::string& account, const position_row& hel
                 .state = "filled",
                 .category = how == "adl"          ? "adl"
                             : how == "settlement" ? "delivery"
+                            : percent < 100       ? "partial_liquidation"
                                                   : "full_liquidation"};
-  row.size = row.filled = absolute(held.size);
+  row.size = row.filled = part_of(held.size, percent, at.what);
   row.price = row.average = floor_to(at.mark, held.on->tick);
   row.created_ms = row.updated_ms = now_ms(host_);
   ledger& money = engine_.accounts();
@@ -159,7 +161,11 @@ void backend::close_position(const std::string& account, const position_row& hel
               false,
               row.updated_ms};
   note_settled(host_, "liquidated", account, held, row.last);
-  const int sub_type = (how == "adl" ? 125 : how == "settlement" ? 112 : 104) + (row.is_buy ? 1 : 0);
+  const int sub_type = (how == "adl"          ? 125
+                        : how == "settlement" ? 112
+                        : percent < 100       ? 100
+                                              : 104) +
+                       (row.is_buy ? 1 : 0);
   keep_fill(account, std::move(row), sub_type);
   if (!options_.liquidation_is_pushed)
     updates_of(account).pop_back();

@@ -66,7 +66,7 @@ public:
 
   /// Each is for the positions of `account`, or of everybody if it is empty. Funding is no fill.
   void pay_funding(std::string_view account);
-  void liquidate(std::string_view account, std::string_view how);
+  void liquidate(std::string_view account, std::string_view how, std::int64_t percent);
 
   /// Queries lose the cancelled orders that never traded.
   void forget_closed(std::string_view account);
@@ -89,7 +89,7 @@ private:
   void keep(const std::string& account, order_update update);
   void keep_fill(const std::string& account, order_row row, int sub_type);
   void keep_position(const std::string& account, position_row held);
-  void close_position(const std::string& account, const position_row& held, std::string_view how);
+  void close_position(const std::string& account, const position_row& held, std::string_view how, std::int64_t percent);
   [[nodiscard]] std::vector<std::pair<std::string, position_row>> open_positions(std::string_view account);
 
   host_services& host_;

@@ -259,7 +259,7 @@ std::string encode_bill(const instrument_row& on, const funding_payment& paid) {
   return object_of({{"billId", paid.id},
                     {"instType", on.type},
                     {"instId", on.id},
-                    {"type", "8"},
+                    {"type", paid.word.empty() ? "8" : paid.word.c_str()},
                     {"subType", paid.amount < numeric{} ? "173" : "174"},
                     {"ccy", on.settle()},
                     {"bal", paid.balance},

@@ -381,7 +381,8 @@ std::string list_bills(query& asked) {
   page<funding_payment> rows{asked};
   for (const funding_payment& each : asked.exchange.core().accounts().funding_of(asked.tag.account))
     if (each.at.steady <= then && each.at_ms() > from_ms && filter.takes(listed[each.on]) &&
-        is_among(asked.given.text("type"), "8") && is_among(asked.given.text("ccy"), listed[each.on].settle()))
+        is_among(asked.given.text("type"), each.word.empty() ? "8" : each.word.c_str()) &&
+        is_among(asked.given.text("ccy"), listed[each.on].settle()))
       rows.offer(each.id, each.at_ms(), each);
   return rows.finish([&listed](const funding_payment& paid) { return encode_bill(listed[paid.on], paid); });
 }

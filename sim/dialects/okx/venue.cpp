@@ -91,7 +91,10 @@ public:
     if (fault.type == fault_type::funding)
       exchange_.pay_funding(*account);
     if (fault.type == fault_type::liquidate)
-      exchange_.liquidate(*account, fault.text("how", ""));
+      exchange_.liquidate(*account, fault.text("how", ""), fault.number("percent", 100));
+    if (fault.type == fault_type::book)
+      exchange_.core().accounts().book_for_positions(*account, fault.text("word", ""),
+                                                     numeric::parse(fault.text("amount", "")).value(), host_.now());
     publish_private(host_, exchange_);
   }
 

@@ -308,6 +308,27 @@ TEST_CASE_FIXTURE(booking_rig, "a fee and a funding payment count once each, whi
   }
 }
 
+TEST_CASE_FIXTURE(booking_rig, "payments of one kind count once each, also if they are listed late or share a time") {
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "1", "100");
+  keep_books();
+  const auto pay = [this](const std::string& id, std::int64_t after_ms) {
+    for (const auto& share : funding_shares(held, "x/main", {id, "LINEAR", "USDT", dec("-1"), now_ms + after_ms}, {}))
+      book_command(pool().profits, pool().sizes, share);
+  };
+  for (int reading = 0; reading < 2; ++reading) {
+    pay("funding", 2);
+    pay("dividend", 2);
+    pay("late", 1);
+  }
+  CHECK(view().profit.funding == dec("-3"));
+  for (int reading = 0; reading < 2; ++reading)
+    for (int number = 0; number < 100; ++number)
+      pay(std::to_string(number), 10 + number);
+  CHECK(view().profit.funding == dec("-103"));
+  CHECK(pool().profits.payments.size() < 100);
+}
+
 TEST_CASE("deliveries are asked for with pauses, and the oldest is forgotten") {
   account_board board;
   const base::time_point start{};

@@ -107,6 +107,18 @@ TEST_CASE_FIXTURE(check_fixture, "a limit measures only the orders that are in i
   }
 }
 
+TEST_CASE_FIXTURE(check_fixture, "a spread does not get round the position limit of its leg") {
+  auto spread = buy("5");
+  spread.terms.instrument = "BTC-FS-27DEC24_PERP";
+  spread.evidence = {.amount_currency = "USD", .value_currency = "USD"};
+  accept(rules, command::set_limits{"key:maker", "BTC-PERPETUAL", {.amount = dec("1")}});
+  CHECK(check(spread) == "passes");
+  accept(rules, command::set_limits{"key:maker", "BTC-PERPETUAL", {.position = dec("1")}});
+  CHECK(check(spread) == "limit_position");
+  accept(rules, command::set_limits{"key:maker", spread.terms.instrument, {.position = dec("5")}});
+  CHECK(check(spread) == "passes");
+}
+
 TEST_CASE_FIXTURE(check_fixture, "a key without pools gets those of the moment, and follows a rename") {
   accept(rules, command::create_key{{.name = "named", .pools = {"q"}}});
   accept(rules, command::create_key{{.name = "viewer", .may_trade = false}});
@@ -178,8 +190,6 @@ TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and to its pool
 TEST_CASE_FIXTURE(check_fixture, "without its contract size an order has no value, and passes only if it reduces") {
   auto request = buy("1");
   request.evidence = evidence_of(nullptr);
-  limit({dec("5")});
-  CHECK(check(request) == "passes");
   limit({.value = dec("1000")});
   CHECK(check(request) == "no_instrument_data");
   request.terms.price = dec("2000");

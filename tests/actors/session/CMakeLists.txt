@@ -4,7 +4,7 @@ cafnode_test(session_tests
     fake_exchange.cpp from_config_test.cpp gap_model_test.cpp gate_policy_test.cpp heartbeat_watch_test.cpp
     instruments_test.cpp link_pulse_test.cpp login_hold_test.cpp notice_test.cpp order_doubts_test.cpp
     order_fields_test.cpp order_hold_test.cpp order_line_test.cpp
-    order_ids_test.cpp order_owner_test.cpp
+    order_ids_test.cpp order_owner_test.cpp account_names_test.cpp
     orders_again_test.cpp orders_test.cpp phase_test.cpp positions_test.cpp
     pulse_absence_test.cpp rate_budget_test.cpp session_world.cpp settings_test.cpp setup_queue_test.cpp
     signals_test.cpp silence_test.cpp spender_test.cpp spent_note_test.cpp stream_watch_test.cpp

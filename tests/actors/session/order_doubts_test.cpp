@@ -47,7 +47,7 @@ SCENARIO("an order in doubt counts against a position limit for as long as the e
   world.go_live();
   risk::rule_book rules;
   const auto scope = risk::pool_scope(world.context->config.name);
-  rules.apply(risk::command::set_limits{scope, {}, {.position = base::numeric::whole(15)}}, "n");
+  rules.apply(risk::command::set_limits{scope, test::wanted().instrument, {.position = base::numeric::whole(15)}}, "n");
   world.context->outside.risk = std::make_shared<risk::risk_board>();
   world.context->outside.risk->publish(rules);
   const auto label = ask_for_one(world);

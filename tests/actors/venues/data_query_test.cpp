@@ -64,8 +64,8 @@ TEST_CASE("funding payments come once each, the oldest first, over all pages") {
   funding_reading reading{dialect_of("bybit"), {}, 10, 100};
   CHECK(reading.take(page("30", "-1", "1%3A2")) == "");
   CHECK(has(reading.next().value_or(data_call{}).params, R"("cursor":"1:2")"));
-  const auto all =
-      result_of(reading, {page("30", "-1", "b"), page("25", "", "c"), page("20", "2", "d"), page("9", "3", "")});
+  const auto all = result_of(reading, {page("30", "-1", "b"), page("25", "", "c"), page("20", "2", "d"),
+                                       page("9", "3", ""), R"({"list":[]})"});
   REQUIRE(all.payments.size() == 2);
   CHECK((all.payments[0].id == "20/X" && all.payments[1].amount == number("-1") && !all.has_more));
   for (std::size_t pages = 2; pages <= funding_reading::pages_max; ++pages)
@@ -109,6 +109,20 @@ TEST_CASE("all of Binance's income is read, and a type that is not known is no z
   REQUIRE(all.size() == 4);
   CHECK((!all[0].is_fee && !all[1].is_fee && all[2].is_fee && all[3].is_fee));
   CHECK((all[2].unknown_word.empty() && all[3].unknown_word == "TOMORROW"));
+}
+
+TEST_CASE("the log is read after the funding, which counts without it") {
+  funding_reading reading{dialect_of("okx"), {}, 0, 100};
+  REQUIRE(reading.take("[]") == "");
+  CHECK_FALSE(has(reading.next().value_or(data_call{}).params, R"("type")"));
+  const auto bill = [](const std::string& type) {
+    return object({{"billId", "1"}, {"type", type}, {"instId", "X"}, {"balChg", "-2"}, {"ts", "20"}});
+  };
+  const auto all = result_of(reading, {"[" + bill("2") + "," + bill("10") + "," + bill("777") + "]"}).payments;
+  REQUIRE(all.size() == 2);
+  CHECK((all[0].is_fee && all[0].unknown_word.empty() && all[1].unknown_word == "777"));
+  CHECK((reading.skip() && !reading.next()));
+  CHECK_FALSE(funding_reading{dialect_of("okx"), {}, 0, 100}.skip());
 }
 
 TEST_CASE("a long list of Binance's income ends early, and the next reading goes on from there") {

@@ -169,7 +169,7 @@ void run(std::uint64_t seed) {
   }
   CHECK(rig.out.closed.empty());
   if (has_login)
-    wished.insert({"user.orders.any.any.raw", "user.trades.any.any.raw", "platform_state"});
+    wished.insert({"user.orders.any.any.raw", "user.trades.any.any.raw", "user.liquidation", "platform_state"});
   CHECK(in_words(exchange.subscribed) == in_words(wished));
   for (const auto& one : rig.out.all<venues::protocol_fault>())
     CHECK(one.kind == venues::fault_kind::unknown_reply);

@@ -145,7 +145,7 @@ SCENARIO("a change before the connection is live takes part in its set-up as far
     rig.answer(2, test::grant_json);
     rig.answer(3, R"("ok")");
     CHECK(asked(rig, "private/subscribe") ==
-          list({"user.orders.any.any.raw", "user.trades.any.any.raw", "platform_state", quote}));
+          list({"user.orders.any.any.raw", "user.trades.any.any.raw", "user.liquidation", "platform_state", quote}));
     confirm(rig, "private/subscribe");
     CHECK(rig.out.all<venues::stage_reached>().back().stage == venues::stage::resumed);
     CHECK(rig.out.asked_for.empty());

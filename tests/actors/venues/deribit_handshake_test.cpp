@@ -42,7 +42,7 @@ SCENARIO("a connection logs in, sets heartbeats, guards its orders, subscribes, 
   CHECK(rig.out.sent.back() ==
         R"({"jsonrpc":"2.0","id":4,"method":"private/subscribe","params":{"channels":["user.orders.any.any.raw",)"
         R"("user.trades.any.any.raw","ticker.BTC-PERPETUAL.100ms","book.BTC-PERPETUAL.100ms",)"
-        R"("trades.BTC-PERPETUAL.100ms","platform_state"]}})");
+        R"("trades.BTC-PERPETUAL.100ms","user.liquidation","platform_state"]}})");
 
   rig.confirm_subscription();
   CHECK(stages_of(rig) == std::vector{stage::authenticating, stage::subscribing, stage::resumed});

@@ -75,8 +75,8 @@ SCENARIO("a channel that the exchange leaves out is told; without our own orders
   rig.answer(2, test::grant_json);
   rig.answer(3, R"("ok")");
   WHEN("market data are missing") {
-    rig.answer(4,
-               R"(["user.trades.any.any.raw","user.orders.any.any.raw","book.BTC-PERPETUAL.100ms","platform_state"])");
+    rig.answer(4, R"(["user.trades.any.any.raw","user.orders.any.any.raw","book.BTC-PERPETUAL.100ms",)"
+                  R"("user.liquidation","platform_state"])");
     const auto missing = rig.out.all<venues::subscription_missing>();
     REQUIRE(missing.size() == 1);
     CHECK(missing[0].channels == std::vector<std::string>{"ticker.BTC-PERPETUAL.100ms", "trades.BTC-PERPETUAL.100ms"});

@@ -121,9 +121,10 @@ TEST_CASE("okx: an order on a USD book names the coin that it spends") {
 TEST_CASE("okx: an account in hedge mode, or in a mode without the market, is refused") {
   auto margin = trading(okx_market::spot);
   margin.own.okx.trade_mode = okx_trade_mode::cross;
-  const std::array<std::tuple<machine_config, const char*, const char*>, 4> cases{
+  const std::array<std::tuple<machine_config, const char*, const char*>, 5> cases{
       {{trading(), R"({"posMode":"long_short_mode","acctLv":"2"})", "hedge mode"},
        {trading(), R"({"posMode":"net_mode","acctLv":"1"})", "spot mode"},
+       {trading(), R"({"posMode":"net_mode","acctLv":"4"})", "portfolio margin"},
        {margin, R"({"posMode":"net_mode","acctLv":"2"})", "okx.trade_mode: cash"},
        {trading(okx_market::spot), R"({"posMode":"long_short_mode","acctLv":"2"})", ""}}};
   for (const auto& [config, account, word] : cases) {

@@ -113,7 +113,7 @@ SCENARIO("the use of the rate budget is that of its fullest limit, and the reser
   limits.rules.push_back({.endpoints = venues::endpoint_edit, .limit = 2, .window = 1s});
   const auto& now = rig.clock.at.steady;
   const auto budget = std::make_shared<session::rate_budget>(limits, now);
-  rig.open("alpha").set_budget(budget);
+  rig.open("alpha").set_account("deribit/main", budget);
   const auto uses = [&rig](const std::string& part) {
     return rig.shows(R"(caf_node_rate_budget_used_ratio{exchange="deribit"} )" + part);
   };

@@ -129,7 +129,7 @@ SCENARIO("a liquidation closes one account's position by a trade that is marked 
   exchange_world world;
   world.order("sell", "60000", "50", "", "bob");
   world.order("buy", "60000", "50");
-  sim::inspect(*world.venue).liquidate("alice", world.now);
+  sim::inspect(*world.venue).liquidate("alice", world.now, 100, {});
   const std::string named = R"({"instrument_name":"BTC-PERPETUAL","sorting":"asc"})";
   CHECK(text_at(world.good("private/get_position", named), "direction") == "zero");
   CHECK(text_at(world.good("private/get_position", named, "bob"), "direction") == "sell");

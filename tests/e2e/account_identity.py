@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""An account is the one that the exchange names, whatever the configuration calls it."""
+from pathlib import Path
+from typing import Any
+
+from conformance_rig import Rig, prepared
+from conformance_venues import VENUES
+from real_processes import check, expect, wait_for
+
+POOL = {"count": 2, "pool": {"lost_after": "2s", "durability": "quorum"}}
+
+
+def with_key(rig: Rig, name: str, client_id: Any, **more: Any) -> dict[str, Any]:
+    """The simulator's second account has the key sim-key-1, and all others here are of the first."""
+    secret = "CONFORMANCE_OTHER_SECRET" if client_id == "sim-key-1" else "CONFORMANCE_SECRET"
+    auth = {**rig.exchange["auth"], "client_id": client_id, "client_secret": {"from": "env", "name": secret}}
+    return {"name": name, "auth": auth, **more}
+
+
+def accounts_of(rig: Rig) -> list[str]:
+    return [row["account"] for pool in rig.get("/accounts")["pools"] for row in pool["positions"]]
+
+
+def two_sub_accounts_stay_apart(binaries: Path, _: object) -> None:
+    for row in ("deribit", "bybit-linear", "okx-swap", "binance"):
+        with prepared(binaries, VENUES[row], accounts=1) as (rig, market):
+            rig.exchange["connections"].append(with_key(rig, "second", "sim-key-1"))
+            rig.start_all()
+            rig.place("long", price=None, lots=6)
+            rig.place("short", price=None, lots=3, connection="second", side="sell")
+            wait_for(f"{row} has two accounts", lambda rig=rig: len(set(accounts_of(rig))) == 2)
+            names = accounts_of(rig)
+            rig.kill()
+            rig.start_all()
+            expect(accounts_of(rig) == names, f"{row}: a restart has renamed {names}")
+            rig.ctl("flatten --all")
+            expect(all(float(book["size"]) == 0 for book in market.ask("/books")), f"{row}: a position is left")
+
+
+def two_names_are_one_account(binaries: Path, _: object) -> None:
+    with prepared(binaries, VENUES["deribit"]) as (rig, market):
+        market.tell("POST", "/keys", account="sim-key", client_id="second-key", client_secret="sim-secret")
+        rig.exchange["connections"].append(with_key(rig, "second", "second-key", account="desk"))
+        rig.start_all()
+        rig.place("a", price=None)
+        rig.place("b", price=None, connection="second")
+        wait_for("both are of one account", lambda: len(found := accounts_of(rig)) == 2 == 2 * len(set(found)))
+
+
+def a_swapped_key_gets_no_order(binaries: Path, _: object) -> None:
+    with prepared(binaries, VENUES["deribit"], accounts=1) as (rig, market):
+        market.tell("POST", "/keys", account="sim-key-1", client_id="swapped", client_secret="sim-secret")
+        rig.exchange["auth"]["client_id"] = {"from": "file", "path": rig.write("id", "sim-key")}
+        rig.start_all()
+        rig.place("a", price=None)
+        wait_for("it has a position", lambda: accounts_of(rig))
+        rig.kill()
+        rig.write("id", "swapped")
+        rig.start()
+        wait_for("the login is refused", lambda: "positions in first/main" in str(rig.events("refused")))
+        expect(rig.request("POST", "/orders", rig.order_body("b"))[0] >= 400, "an order has gone to the other account")
+        rig.expect_placed(1)
+
+
+def pools_of_two_accounts_need_two_names(binaries: Path, _: object) -> None:
+    with prepared(binaries, VENUES["deribit"], is_cluster=True, accounts=1) as (rig, _):
+        rig.exchange["connections"].append(with_key(rig, "second", "sim-key-1", **POOL))
+        rig.start_all()
+
+        def is_refused() -> bool:
+            status, answer = rig.try_place("probe", connection="second", time_in_force="immediate_or_cancel")
+            return status >= 400 and "another `account`" in str(answer)
+        wait_for("the order is refused with its remedy", is_refused)
+        rig.expect_placed(0)
+        rig.exchange["connections"][1]["account"] = "desk"
+        rig.ctl(f"config apply {rig.write('next.yaml', rig.config)} --force")
+        for pool in ("orders", "second"):
+            wait_for(f"{pool} trades", lambda pool=pool: rig.try_place(pool, connection=pool)[0] == 200)
+
+
+if __name__ == "__main__":
+    check("account_identity", [two_sub_accounts_stay_apart, two_names_are_one_account, a_swapped_key_gets_no_order,
+                               pools_of_two_accounts_need_two_names])
