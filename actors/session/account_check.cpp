@@ -66,9 +66,9 @@ bool account_check::join(const std::string& account) {
   if (moves && is_bound &&
       (!ledger.book().live().empty() || ledger.records().positions().has_position(ledger.connection())))
     return false;
-  accounts.bind_ledger(ledger.name(), account);
   if (moves)
     context_.move_to_account(account, accounts.budget_of(account, *login_.exchange), client_.now().steady);
+  accounts.bind_ledger(ledger.name(), account); // last, so that a crash before it repeats the move
   return true;
 }
 

@@ -312,15 +312,13 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   return outside;
 }
 
-/// As far as that is known before its login.
+/// Until its first login a ledger is in the account that is written, since only that login takes it out again.
 std::string depot::account_of(const wanted_connection& wanted) const {
   auto config = session_config_of(wanted);
   if (!config.has_orders || wanted.tenure)
     return std::move(config.account);
-  if (auto bound = accounts_->account_of_ledger(config.ledger); !bound.empty())
-    return bound;
-  const auto key = key_at(site_of(*wanted.exchange), key_name(wanted.entry->auth));
-  return accounts_->names().name_of(key).value_or(std::move(config.account));
+  auto bound = accounts_->account_of_ledger(config.ledger);
+  return bound.empty() ? std::move(config.account) : std::move(bound);
 }
 
 // -- plans ------------------------------------------------------------------------------------------------------------

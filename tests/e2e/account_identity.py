@@ -59,6 +59,9 @@ def a_swapped_key_gets_no_order(binaries: Path, _: object) -> None:
         rig.start()
         wait_for("the login is refused", lambda: "positions in first/main" in str(rig.events("refused")))
         expect(rig.request("POST", "/orders", rig.order_body("b"))[0] >= 400, "an order has gone to the other account")
+        rig.write("id", "sim-key")
+        rig.kill()
+        rig.start_all()
         rig.expect_placed(1)
 
 
@@ -68,7 +71,7 @@ def pools_of_two_accounts_need_two_names(binaries: Path, _: object) -> None:
         rig.start_all()
 
         def is_refused() -> bool:
-            status, answer = rig.try_place("probe", connection="second", time_in_force="immediate_or_cancel")
+            status, answer = rig.try_place("probe", connection="second", tif="immediate_or_cancel")
             return status >= 400 and "another `account`" in str(answer)
         wait_for("the order is refused with its remedy", is_refused)
         rig.expect_placed(0)

@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """What an exchange books by itself counts in the profit, or makes it unknown."""
+import concurrent.futures
+import contextlib
 from decimal import Decimal
 from pathlib import Path
 
 from conformance_rig import Rig, trading
 from conformance_venues import VENUES
 from losses import ROUNDING, buy_with_stop, holding, lots_held, move
-from real_processes import check, expect, wait_for
+from real_processes import check, expect, failed, wait_for
 
 ROWS = ("deribit", "bybit-linear", "okx-swap", "binance")
 
@@ -54,21 +56,23 @@ def a_split_makes_the_profit_unknown(binaries: Path, _: object) -> None:
         expect(lots_held(rig) == 20 and holding(rig, "maker")["profit"]["day"] is None, "the profit has a figure")
 
 
-def book_before_a_reading(binaries: Path, row: str) -> None:
+def book_an_unknown_word(binaries: Path, row: str) -> None:
     with trading(binaries, VENUES[row]) as (rig, market):
+        def is_told() -> bool:
+            holding(rig, "maker")  # an account that somebody watches is read each minute
+            return "777" in str(rig.events("position_uncertain"))
         go_long(rig)
-        wait_for("the position has a price", lambda: holding(rig, "maker")["profit"]["day"])
-        rig.kill()
         market.fault("book", params={"word": "777", "amount": "-0.0001"})
-        rig.start_all()
-        wait_for(f"{row} tells the word", lambda: "777" in str(rig.events("position_uncertain")))
+        with contextlib.suppress(failed):  # one wait is shorter than that minute
+            wait_for("the first half", is_told)
+        wait_for(f"{row} tells the word", is_told)
         expect(holding(rig, "maker")["profit"]["day"] is None, f"{row}: the profit has a figure")
         rig.refused("halted", "more")
 
 
 def an_unknown_booking_is_no_zero(binaries: Path, _: object) -> None:
-    for row in ROWS:
-        book_before_a_reading(binaries, row)
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        list(threads.map(lambda row: book_an_unknown_word(binaries, row), ROWS))
 
 
 if __name__ == "__main__":

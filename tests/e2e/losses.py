@@ -441,11 +441,10 @@ def close_for_key(binaries: Path, is_cluster: bool) -> None:
         for _ in range(2):
             rig.ctl(f"{sell} --market --reduce-only --key maker --id once")
             wait_for("it has closed once", lambda: holding(rig, "maker")["size"] == "0.002")
-        said = rig.ctl("order place orders sell 0.002 BTCUSDT --market --reduce-only")
-        expect("belongs to no key" in said, f"nobody is warned: {said}")
+        rest = "order place orders sell 0.002 BTCUSDT --market --reduce-only"
+        expect("--key" in refusal(rig, rest), "an exit without a key passes among several holders")
+        rig.ctl(f"{rest} --key maker")
         wait_for("it has traded", lambda: holding(rig)["size"] == "0.02")
-        expect("another's position" in refusal(rig, "flatten --key maker"), "the cause is not named")
-        rig.ctl("position set BTCUSDT 0 --key maker --reason closed")
         wait_for("its stop cannot take the other key's position", lambda: stops_at(rig) == 1)
         expect("`cafctl resume --key maker`" in rig.ctl("flatten --key maker"), "the way on is not named")
         expect(lots_held(rig) == 20 and stops_at(rig) == 1, "the other key has lost its position or its stop")

@@ -56,7 +56,7 @@ def an_interruption_leaves_no_position(binaries: Path, _: object) -> None:
 
 def it_trades_only_at_a_testnet(binaries: Path, _: object) -> None:
     with Trial(binaries, "deribit") as trial:
-        trial.entry["url"] = {"host": "exchange.invalid", "port": 443}
+        trial.entry["url"] = {"host": "exchange.invalid", "port": 443, "tls": True}
         process = trial.start("--trade", "--live")
         said = "".join(process.communicate(timeout=60))
         expect("only at a testnet" in said, f"it is not refused: {said}")
