@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/orders/transfers.hpp"
 #include "actors/risk/position_rules.hpp"
 
 #include <fmt/format.h>

@@ -45,6 +45,7 @@ struct pool_list;
 struct position_list;
 struct restriction;
 struct strategies;
+struct strategy_key;
 struct tree_detail;
 struct tree_page;
 struct tree_restart_result;

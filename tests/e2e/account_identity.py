@@ -76,7 +76,9 @@ def pools_of_two_accounts_need_two_names(binaries: Path, _: object) -> None:
         wait_for("the order is refused with its remedy", is_refused)
         rig.expect_placed(0)
         rig.exchange["connections"][1]["account"] = "desk"
-        rig.ctl(f"config apply {rig.write('next.yaml', rig.config)} --force")
+        for node in rig.names:
+            rig.config["gateway"] = {"port": rig.gateways[node]}
+            rig.ctl(f"config apply {rig.write('next.yaml', rig.config)} --force", by=node)
         for pool in ("orders", "second"):
             wait_for(f"{pool} trades", lambda pool=pool: rig.try_place(pool, connection=pool)[0] == 200)
 

@@ -6,6 +6,7 @@
 namespace cafnode::pool {
 
 class pool_state;
+struct pool_spec;
 struct pool_tables;
 
 /// What the log refuses. An entry holds only a request, and every node computes its verdict. So an entry of an earlier
