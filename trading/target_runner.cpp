@@ -353,10 +353,10 @@ void target_runner::watch_exits(const risk::holdings& with_stops, const risk::he
   for (const auto& rest : step.rests)
     if (is_here(rest.pool))
       write(risk::command::close_for_stop{rest, stop_slippage});
-  for (const auto& [pool, name] : step.silent)
+  for (const auto& [pool, name, is_after_close] : step.silent)
     for (const auto& connection : inputs_.board->all())
       if (pool_name_of(inputs_, *connection) == pool && connection->is_live())
-        process::tell_anonymous(connection->gate(), session::look_up_stop{name});
+        process::tell_anonymous(connection->gate(), session::look_up_stop{name, is_after_close});
   for (const auto& resize : step.resizes)
     if (is_here(resize.pool) && resize.amount)
       inputs_.orders->edit(resize.pool, {resize.name, resize.amount, {}}, request_max, ignore_outcome);

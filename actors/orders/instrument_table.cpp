@@ -97,9 +97,9 @@ std::optional<std::string> instrument_table::why_not(const checked_order& order,
     return rules->unusable;
   if (auto wrong = wrong_amount(*rules, order.amount))
     return wrong;
-  // What reduces is left to the exchange: Bybit splits it.
+  // Bybit would split a large exit into orders with unknown labels. For a stop that is better than none at all.
   const auto largest = order.price ? rules->amount_max : rules->market_amount_max;
-  if (!order.stands && !order.reduces && !largest.is_zero() && order.amount > largest)
+  if (!order.stands && !(order.reduces && order.is_stop) && !largest.is_zero() && order.amount > largest)
     return fmt::format("amount {} is above {}, the largest {} order in {}: send it in parts", order.amount.to_string(),
                        largest.to_string(), order.price ? "limit" : "market", rules->name);
   if (auto wrong = order.price ? wrong_price(*rules, *order.price) : std::nullopt)

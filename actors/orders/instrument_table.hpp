@@ -20,6 +20,7 @@ struct checked_order {
   std::optional<base::numeric> price = {}; // none: whatever the market gives
   bool stands = false;                     // it changes an order that is there, and so is its instrument
   bool reduces = false;                    // reduce-only: whether it may be worth very little, the exchange decides
+  bool is_stop = false;
 };
 
 [[nodiscard]] checked_order checked(const venues::order_request& order);

@@ -13,11 +13,11 @@ cafnode_module(risk
   SOURCES lease_timers.cpp mark_board.cpp rate_meters.cpp risk_board.cpp rule_codec.cpp
     position_book.cpp position_rules.cpp account_board.cpp
     leg_balance.cpp closing_rules.cpp funding_shares.cpp
-    trading_state.cpp valuation.cpp contradictions.cpp
+    trading_state.cpp contradictions.cpp
     position_prices.cpp rate_table.cpp due_bookings.cpp loss_watch.cpp operator_closes.cpp
     retired_pools.cpp wallet_check.cpp alert_states.cpp past_alerts.cpp
     outside_takeover.cpp unlisted_positions.cpp forced_shares.cpp limit_units.cpp
   POINTS order_check.cpp outside_rules.cpp reserve_rules.cpp rule_book.cpp profit_rules.cpp target_run.cpp
-    exit_watch.cpp confirmed_time.cpp holdings.cpp
+    exit_watch.cpp confirmed_time.cpp holdings.cpp valuation.cpp
   DEPS cafnode::base cafnode::orders cafnode::venues
   PRIVATE_DEPS fmt::fmt)

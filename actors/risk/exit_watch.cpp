@@ -230,7 +230,9 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
       may_have_fired(exit, now.marks(pool.exchange, exit.instrument).value_or(numeric{})) &&
       has_lasted(now, "passed " + name, settles_in) && !has_lasted(now, "passed " + name, missing_max) &&
       is_due(now, "look up " + name))
-    now.result.silent.emplace_back(pool.name, exit.name);
+    now.result.silent.push_back({pool.name, exit.name});
+  if (exit.is_stop)
+    look_after_close(now, pool, exit);
   if (exit.is_stalled && has_lasted(now, "stalled " + name, settles_in))
     continue_stop(now, pool, exit);
   else if (exit.is_stop && is_stop_loss(exit) && size > numeric{} && (exit.has_fired || !exit.stops_loss) &&
@@ -256,6 +258,19 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
   if ((wanted > exit.amount || may_shrink) && (wanted.is_zero() || exit.rests) && is_due(now, "resize " + name))
     now.result.resizes.push_back(
         {pool.name, exit.name, wanted.is_zero() ? std::nullopt : std::optional{exit.filled + wanted}});
+}
+
+/// A stop waits for the next position while an entry rests, and that position must not rely on one that has gone.
+void exit_watch::look_after_close(turn& now, const pool_holdings& pool, const held_order& stop) {
+  const auto name = stop_rest{stop.name, pool.name}.name();
+  const bool is_open = closable(pool.size_of(stop.instrument, stop.key), stop.side) > numeric{};
+  if (is_open)
+    now.since["open " + name] = now.at.steady;
+  const bool has_closed = since_.contains("closed " + name) || (!is_open && since_.contains("open " + name));
+  if (has_closed && has_lasted(now, "closed " + name, ends_after_close)) {
+    now.since.erase("closed " + name);
+    now.result.silent.push_back({pool.name, stop.name, true});
+  }
 }
 
 /// A stop for a part of a position is no fault. A position that has grown beyond the stops for all of it is one.

@@ -13,6 +13,7 @@ class exit_watch {
 public:
   static constexpr std::chrono::milliseconds settles_in{500}; // a fill can be known a moment after the next order
   static constexpr std::chrono::seconds asked_again_after{2};
+  static constexpr std::chrono::milliseconds ends_after_close{1'500}; // OKX cancels the stop of a closed position
   static constexpr std::chrono::seconds missing_max{10};  // then a position without its stop raises the alert
   static constexpr std::chrono::hours failure_age_max{1}; // an older one is only an alert
 
@@ -23,11 +24,18 @@ public:
     std::optional<base::numeric> amount; // in all, fills included; none: it is cancelled
   };
 
+  /// A stop that may have ended without any news.
+  struct silent_stop {
+    std::string pool;
+    std::string name;
+    bool is_after_close = false; // false: it should have fired
+  };
+
   struct step {
     std::vector<stop_rest> rests{}; // that are to become targets
     std::vector<resize> resizes{};
-    std::vector<std::pair<std::string, std::string>> silent{}; // pools, and stops there that should have fired
-    alert_states::step alerts{};                               // of positions that lack a stop which was asked for
+    std::vector<silent_stop> silent{};
+    alert_states::step alerts{}; // of positions that lack a stop which was asked for
   };
 
   /// Whether `next` needs all open orders, and not only the exits.
@@ -53,6 +61,7 @@ private:
   void continue_stop(turn& now, const pool_holdings& pool, const held_order& stop);
   void look_at_failure(turn& now, const pool_holdings& pool, const failed_stop& stop);
   void look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit, std::optional<base::numeric> share);
+  void look_after_close(turn& now, const pool_holdings& pool, const held_order& stop);
   void look_at_coverage(turn& now, const pool_holdings& pool);
 
   std::map<std::string, base::time_point> since_; // of the conditions of the last step

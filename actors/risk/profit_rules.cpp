@@ -167,7 +167,7 @@ void book_funding(profit_book& book, const command::book_profit& what) {
   const auto funded = book.funded_ms.find(what.instrument);
   if (funded == book.funded_ms.end() || !book.lacks_payment(what.instrument, what.id, what.at_ms, what.is_fee))
     return;
-  if (!what.id.empty()) {
+  if (!what.id.empty() && !CAFNODE_MUTANT(payment_known_by_time)) {
     remember_payment(book, what);
   } else { // a stored log has payments without IDs
     if (book.values.prices.contains(what.instrument))

@@ -1,5 +1,7 @@
 #include "actors/risk/valuation.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -199,6 +201,8 @@ private:
   /// Empty: the exchange has booked nothing for this position that the nodes cannot count.
   [[nodiscard]] std::string_view unknown_word_of(const pool_holdings& pool, const holder_name& holder) const {
     const auto& [instrument, key] = holder;
+    if (CAFNODE_MUTANT(unknown_word_valued))
+      return {};
     if (const auto* word = held_.unknown_words.empty()
                                ? nullptr
                                : entry_of(held_.unknown_words, account_instrument{pool.account, instrument}))

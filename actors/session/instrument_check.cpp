@@ -11,8 +11,12 @@ namespace {
 
 std::optional<orders::checked_order> checked(const session_context&, const place_order& wanted) {
   const bool limit = wanted.kind == venues::order_kind::limit;
-  return orders::checked_order{wanted.instrument, wanted.amount, limit ? std::optional{wanted.price} : std::nullopt,
-                               false, wanted.reduce_only};
+  return orders::checked_order{wanted.instrument,
+                               wanted.amount,
+                               limit ? std::optional{wanted.price} : std::nullopt,
+                               false,
+                               wanted.reduce_only,
+                               wanted.trigger.has_value()};
 }
 
 std::optional<orders::checked_order> checked(const session_context& context, const edit_order& wanted) {

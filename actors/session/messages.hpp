@@ -156,7 +156,8 @@ struct close_unlogged {
 
 /// The market has passed this stop's trigger, and nothing was heard of it. Position guard to gate.
 struct look_up_stop {
-  std::string name; // its ID, or its label
+  std::string name;            // its ID, or its label
+  bool is_after_close = false; // instead, its position was closed, for which the exchange may have cancelled it
 };
 
 /// Cancels were written into the ledger by kept_ledger::cancel_later. To the gate, which sends them.

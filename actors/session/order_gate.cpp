@@ -162,7 +162,7 @@ caf::behavior order_gate::behave() {
       [this](orders_held asked) { on_held(asked); },
       [this](look_now) { on_look_now(); },
       [this](const close_unlogged& wanted) { parts_->reconciler.unlogged().close(wanted); },
-      [this](const look_up_stop& wanted) { parts_->stops.look_up(wanted.name); },
+      [this](const look_up_stop& wanted) { parts_->stops.look_up(wanted.name, wanted.is_after_close); },
       [this](const witnessed& heard) { on_witnessed(heard); },
       [this](const repeat_exit& wanted) { parts_->reconciler.unlogged().repeat(wanted); },
       [this](cancels_written) { attend(); },

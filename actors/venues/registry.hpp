@@ -65,6 +65,7 @@ struct order_traits {
   int edits_spent_code = 0; // refuses the edit of an order that has been edited too often; 0: there is no such limit
   bool edits_stops = true;  // false: a stop is cancelled, and placed again with its new terms
   bool fences_stops = true; // false: a request for a stop has no deadline, and may arrive for `unfenced_ms`
+  bool streams_stop_ends = true; // false: only a query shows that the exchange has cancelled a stop
 };
 
 /// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.

@@ -95,7 +95,8 @@ enum class account_event : std::uint8_t {
   liquidation,
   loss,
   loss_without_prices,
-  wrong_clock
+  wrong_clock,
+  bookings
 };
 
 /// What happens to an account, in this order. A node is lost at each event.

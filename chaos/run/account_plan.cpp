@@ -53,6 +53,7 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
     account.events.push_back(wrong_clock);
   account.events.push_back(chance.chance(1, 2) ? loss : loss_without_prices);
   account.storms = draw_storms(plan, account.events.size());
+  account.events.push_back(bookings);
   return plan;
 }
 

@@ -347,6 +347,10 @@ inline constexpr std::array hedge_mutants{
 inline constexpr std::array account_mutants{
     driver::mutant{"fee_uncounted", "actors/risk/profit_rules.cpp", "leaves the fees of fills out of the profit",
                    "profit_wrong"},
+    driver::mutant{"payment_known_by_time", "actors/risk/profit_rules.cpp",
+                   "drops a payment that is listed after another of its time", "profit_wrong"},
+    driver::mutant{"unknown_word_valued", "actors/risk/valuation.cpp",
+                   "states a profit after a booking that it does not know", "booking_unmarked"},
     driver::mutant{"day_begins_at_next_price", "actors/risk/profit_rules.cpp",
                    "forgives what is lost in an outage over midnight", "day_wrong"},
     driver::mutant{"host_clock_trusted", "actors/risk/confirmed_time.cpp",

@@ -54,7 +54,8 @@ bool account_driver::pass_until(base::duration most, const std::function<bool()>
   return true;
 }
 
-/// Simulated nodes have no gateway, which would read the prices, the deliveries and the positions.
+/// Simulated nodes have no gateway, which would read the prices, the deliveries, the bookings and the
+/// positions.
 void account_driver::stand_in_for_gateway(computer& host) {
   const auto now = host.node()->world().home().timers().now();
   auto& marks = host.node()->strategies().board()->marks();
@@ -72,6 +73,8 @@ void account_driver::stand_in_for_gateway(computer& host) {
       position.instrument = market_.instrument;
       position.size = world_.desk().books(account_name(0), position.instrument).size;
       accounts.set_positions(read.account, {position}, now.steady);
+    } else if (read.since_ms && read.delivered_in.empty() && !bookings_.empty()) {
+      accounts.add_funding(read.account, {bookings_, bookings_.back().at_ms, false});
     }
 }
 

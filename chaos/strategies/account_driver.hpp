@@ -67,6 +67,7 @@ protected:
   base::rng chance_;
   std::string future_; // a second instrument; empty: there is none
   venues::delivery delivery_{};
+  std::vector<venues::funding_payment> bookings_; // that every reading lists
   bool has_prices_ = true;
   std::int64_t price_ = account_opening_price;
   strategy_findings found_;

@@ -76,7 +76,8 @@ public:
     for (const auto event : plan_.account->events)
       if (found_.violations.empty()) {
         play(event);
-        check_at_rest();
+        if (event != account_event::bookings)
+          check_at_rest();
       }
     return std::move(found_);
   }
@@ -111,6 +112,8 @@ private:
       return lose(event == account_event::loss);
     case account_event::wrong_clock:
       return set_clocks_wrong();
+    case account_event::bookings:
+      return book_money();
     }
   }
 
@@ -175,6 +178,32 @@ private:
     check_clock_alerts({});
   }
 
+  /// Two payments have one time, and the second is listed late. A third has a word that no node knows.
+  void book_money() {
+    const auto at_ms = base::to_unix_ms(world::beginning.wall + plan_.world.time_of_day + 1us * world_.age_us());
+    const auto list = [&](const std::string& id, const std::string& unknown_word) {
+      const auto amount = -numeric::scaled(1, 5);
+      bookings_.push_back({id, std::string{market_.instrument}, books().currency, amount, at_ms, true, unknown_word});
+      booked_ += amount;
+    };
+    for (const auto* id : {"fee", "late fee"})
+      if (found_.violations.empty() && !has_others_) {
+        with_fault([&] { list(id, {}); });
+        check_at_rest();
+      }
+    with_fault([&] { list("unknown", "TOMORROW"); });
+    ++found_.teeth["unknown_word_booked"];
+    const auto knows_no_profit = [](const auto& host) {
+      return host->node() != nullptr && std::ranges::any_of(host->node()->strategies().board()->accounts().view().pools,
+                                                            [](const auto& pool) { return !pool.profit.day; });
+    };
+    pass(8s);
+    if (found_.violations.empty() &&
+        !pass_until(
+            found_within, [&] { return is_back() && std::ranges::all_of(world_.computers(), knows_no_profit); }, 1s))
+      blame("booking_unmarked", "the exchange has booked an unknown word, and a node still states a profit");
+  }
+
   /// The limit is 1 % of the position, and the price falls by 5 %.
   void lose(bool has_prices) {
     move_price(price_); // the other traders may have emptied the book
@@ -219,7 +248,7 @@ private:
     auto sum = books_of(std::string{market_.instrument});
     const auto of_future = future_.empty() ? exchange_desk::books_row{} : books_of(future_);
     sum.size += of_future.size;
-    sum.net += of_future.net;
+    sum.net += of_future.net + booked_;
     return sum;
   }
 
@@ -296,6 +325,7 @@ private:
   }
 
   bool has_others_;
+  numeric booked_; // the simulator's books lack it
   std::optional<numeric> net_at_midnight_;
 };
 

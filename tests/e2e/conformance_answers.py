@@ -104,6 +104,11 @@ def an_order_above_the_largest_size_is_refused_with_that_size(binaries, venue):
             return reason_of(answer) == "bad_amount" and "the largest market order" in answer["error"]["message"]
         wait_for("the node knows the largest size", names_it)
         expect(not market.log("order_placed"), "it was placed")
+        if venue.has_positions:
+            for name in ("first", "second"):
+                rig.place(name, None, lots=60)
+                rig.wait_for_order(name, "filled", 60)
+            rig.refused("bad_amount", "exit", None, lots=120, side="sell", reduce_only=True)
 
 
 @scenario(needs=at("binance"))

@@ -14,11 +14,15 @@ void stop_monitor::note_cancel_all(const orders::order_filter& filter) {
   cancels_.push_back({filter, core_.book().last_number()});
 }
 
-void stop_monitor::look_up(const std::string& name) {
+void stop_monitor::look_up(const std::string& name, bool is_after_close) {
+  if (is_after_close && core_.context.config.traits.streams_stop_ends)
+    return;
   const auto* stop = core_.find_live(core_.book().number_of(name));
   if (stop == nullptr || stop->has_fired || stop->latest().standing != orders::standing::open || stop->latest().edit)
     return;
-  writer_.doubt(std::string{stop->latest().report.label}, "the market has passed its trigger, and no news has come");
+  writer_.doubt(std::string{stop->latest().report.label},
+                is_after_close ? "its position was closed, so the exchange may have cancelled it"
+                               : "the market has passed its trigger, and no news has come");
   core_.attend();
 }
 

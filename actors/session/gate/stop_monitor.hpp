@@ -18,7 +18,7 @@ public:
   void look();
 
   /// Asks the exchange what has become of that stop, if it is this connection's and seems to wait.
-  void look_up(const std::string& name);
+  void look_up(const std::string& name, bool is_after_close);
 
   void note_cancel_all(const orders::order_filter& filter);
 

@@ -65,7 +65,8 @@ inline constexpr venues::venue registry_row{
                .has_cancel_timer = true,
                .cancel_batch_min = 2,
                .streams_requests = true,
-               .fences_stops = false},
+               .fences_stops = false,
+               .streams_stop_ends = false},
     .rate_rules = rate_rules,
     .address = {.dials = 3, .dial_window = std::chrono::seconds{1}, .region_status = 451},
     // Trips: the socket (4), the time and the instruments over new REST connections (4), the login beside the check of

@@ -59,6 +59,19 @@ TEST_CASE_FIXTURE(exit_rig, "a stop that is silent beyond its trigger is looked 
   CHECK(asked == 5);
 }
 
+TEST_CASE_FIXTURE(exit_rig, "a stop is looked up once after its position was closed, also if the next is open") {
+  const auto open = pool().sizes;
+  CHECK(step().silent.empty());
+  for (auto& [holder, size] : pool().sizes)
+    size = {};
+  CHECK(step().silent.empty());
+  pool().sizes = open;
+  CHECK(step().silent.empty());
+  CHECK(step().silent.at(0).is_after_close);
+  for (int second = 0; second < 5; ++second)
+    CHECK(step().silent.empty());
+}
+
 TEST_CASE_FIXTURE(exit_rig, "a filled stop has left something only if the exchange has cut it") {
   auto& stop = fail_stop();
   stop.is_filled = stop.order.has_fired = true;

@@ -1,3 +1,4 @@
+#include "actors/orders/written.hpp"
 #include "actors/risk/rule_fields.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
