@@ -122,7 +122,8 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
 
     file = nodes.folder / f"{TOKYO}.yaml"
     file.write_text(file.read_text().replace("9s", "8s"))
-    expect("9s -> 8s" in nodes.ask(TOKYO, "config", "status")[1], "a cached text hides an edit of the node's file")
+    said = nodes.ask(TOKYO, "config", "status")[1]
+    expect("9s -> 8s" in said, f"a cached text hides an edit of the node's file: {said}")
 
 
 if __name__ == "__main__":

@@ -407,7 +407,10 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
     core_.apply(orders::command::edit_settled{what.label});
   auto answer = outcome_of(core_.book(), what.intent, what.label, outcome::done);
   answer.sent = was_sent::yes;
-  if (is_edit && is_cancelled_by_edit(order))
+  // An exit that has its new terms was edited, although the exchange has ended it then for lack of a position.
+  const bool has_ended_as_exit = order.reduce_only && !order.post_only && order.amount == one.amount &&
+                                 order.price == one.price && order.filled < order.amount;
+  if (is_edit && is_cancelled_by_edit(order) && !has_ended_as_exit)
     answer.outcome = outcome::refused;
   if (!readable || contradicts) {
     answer.outcome = outcome::in_doubt;

@@ -36,6 +36,15 @@ milliseconds rest_client::write_window() const noexcept {
   return std::min(link_.config().answer_deadline, rest_window_max);
 }
 
+void rest_client::ask_heavy(venues::rest::call what, handler done) {
+  if (!is_down_)
+    return ask(std::move(what), std::move(done));
+  ask(symbol_call("/fapi/v1/openOrders", "BTCUSDT", 1),
+      [this, what = std::move(what), done = std::move(done)](const rest_outcome& light) {
+        light.failure&& is_down_ ? done(light) : ask(what, done);
+      });
+}
+
 void rest_client::fail_setup(const venues::request_failed& failure) {
   if (link_.is_held())
     link_.give_up(venues::give_up::unavailable, failure.text, told_wait_);
@@ -77,6 +86,7 @@ rest_outcome rest_client::outcome_of(const entry& request, const venues::http_an
   const auto& path = request.what.path;
   if (answer.status == 0)
     return unanswered(request, answer);
+  is_down_ = answer.status >= 500;
   auto& memory = venues::rest::thread_scratch();
   auto& in = memory.in;
   error_report error{answer.status};

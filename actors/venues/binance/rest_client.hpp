@@ -24,6 +24,10 @@ public:
   /// How long a request that changes something may take from its signature to the exchange.
   [[nodiscard]] std::chrono::milliseconds write_window() const noexcept;
 
+  /// Binance charges the weight of a request that it fails too. So in an outage a light query goes first, and this one
+  /// fails with it. Otherwise the retries would spend what the address needs once the outage is over.
+  void ask_heavy(venues::rest::call what, handler done);
+
   /// Ends the connection because a step of the set-up has failed.
   void fail_setup(const venues::request_failed& failure);
 
@@ -37,6 +41,7 @@ private:
   connection& link_;
   base::time_point next_notice_{};         // of queries that cannot leave
   std::chrono::milliseconds told_wait_{0}; // of the last warning
+  bool is_down_ = false;                   // the latest answer was a server's error
 };
 
 /// A signed GET of a symbol's things; of all symbols, if that is empty.
