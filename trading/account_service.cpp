@@ -12,6 +12,8 @@
 #include "trading/state_audit.hpp"
 #include "trading/strategy_pools.hpp"
 
+#include <fmt/format.h>
+
 #include <ranges>
 
 namespace cafnode::trading {
@@ -83,6 +85,15 @@ std::int64_t latest_booked_day(const risk::holdings& held) {
     for (const auto& [holder, row] : pool.profits.rows)
       day = std::max(day, row.day);
   return day;
+}
+
+/// Two pools can have one name for two accounts. `pools` is null without a cluster, where names tell accounts apart.
+bool is_within_account(const pool::pool_board* pools, const risk::command::pool_replaced& replaced) {
+  return pools == nullptr || pools->read([&replaced](const pool::pool_picture& picture) {
+    const auto& tables = picture.tables();
+    const auto from = tables.pools.at(replaced.from).spec.identity;
+    return !tables.accounts.contains(from) || tables.is_one_account(from, tables.pools.at(replaced.to).spec.identity);
+  });
 }
 
 void mark_retired(const orders::order_records& records, const risk::holdings& held) {
@@ -224,6 +235,16 @@ std::vector<risk::position_left> account_service::outside_pools(const std::strin
   return left;
 }
 
+void account_service::hurry(const std::string& account) const {
+  inputs_.risk->accounts().hurry(account);
+  if (const auto records = reader_.records())
+    orders::on_trading_thread([&] {
+      for (auto* positions : records->accounts())
+        if (positions->name() == account)
+          positions->hurry(inputs_.clock->now().steady);
+    });
+}
+
 void account_service::keep_books(const risk::holdings& held, const risk::heard_marks& prices) {
   const auto host_now = inputs_.clock->now();
   const auto confirmed_ms = inputs_.risk->accounts().confirmed_ms(host_now);
@@ -252,7 +273,8 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
       board.set_valuation({now_ms, risk::value_holdings(held, {}, *rates_of(held), reader_.marks_at_hand(), now_ms)});
     }
     for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
-      inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
+      if (is_within_account(inputs_.pools.get(), replaced))
+        inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
   }
 }
 
@@ -300,13 +322,16 @@ void account_service::report_unknown_words(const risk::holdings& held, const std
   for (const auto& payment : payments) {
     if (payment.unknown_word.empty())
       continue;
-    risk::command::position_moved unknown{.account = account,
-                                          .instrument = payment.instrument,
-                                          .cause = risk::position_cause::unknown_word,
-                                          .id = "booking " + payment.id,
-                                          .since_ms = payment.at_ms,
-                                          .at_ms = payment.at_ms,
-                                          .word = payment.unknown_word};
+    risk::command::position_moved unknown{
+        .account = account,
+        .instrument = payment.instrument,
+        .cause = risk::position_cause::unknown_word,
+        .id = "booking " + payment.id,
+        .since_ms = payment.at_ms,
+        .at_ms = payment.at_ms,
+        .word = payment.amount.is_zero() ? payment.unknown_word
+                                         : fmt::format("{} of {} {}", payment.unknown_word, payment.amount.to_string(),
+                                                       payment.currency.substr(0, 16))};
     for (const auto& pool : held.pools)
       if (pool.account == account)
         unknown.pools.push_back(pool.name);
@@ -332,6 +357,7 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     auto payments = board.take_funding(account);
     std::erase_if(payments, [known_ms = since_ms](const auto& each) { return each.at_ms <= known_ms; });
     report_unknown_words(held, account, payments);
+    std::erase_if(payments, [](const auto& payment) { return !payment.unknown_word.empty(); }); // it may be no loss
     std::ranges::sort(payments, {}, &venues::funding_payment::at_ms);
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills(pool::pool_state::fills_kept);
     for (const auto& payment : payments)

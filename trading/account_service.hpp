@@ -41,6 +41,9 @@ public:
   /// Names each sum or index of this node's orders and rules that differs from what it is made of.
   [[nodiscard]] std::vector<std::string> verify() const;
 
+  /// Has the account's positions read at once, and compared soon.
+  void hurry(const std::string& account) const;
+
 private:
   [[nodiscard]] std::int64_t valuation_ms(const risk::holdings& held) const;
   [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);

@@ -1,6 +1,7 @@
 #include "trading/position_guard.hpp"
 
 #include "actors/risk/loss_watch.hpp"
+#include "actors/risk/split_watch.hpp"
 #include "runtime/observe/event_of.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/system_config.hpp"
@@ -86,6 +87,7 @@ private:
     risk::loss_watch decisions;
     base::time_point rests_until{}; // that it is reached is on the way to the rules
     std::optional<base::time_point> acts_alone_at{};
+    std::optional<risk::split_watch> split{}; // while the loss is beyond the limit
   };
 
   caf::behavior behave() override {
@@ -219,7 +221,7 @@ private:
       limits_.insert(before.extract(scope));
       const risk::loss_watch first{now().steady, is_first_check};
       auto& watched = limits_.try_emplace(scope, watched_limit{first}).first->second;
-      if (auto gap = check_limit(lost, scope, *limits.loss, watched))
+      if (auto gap = check_limit(held, marks, lost, scope, watched))
         gaps[scope] = std::move(*gap);
     }
     for (auto& [scope, gap] : gaps)
@@ -268,9 +270,11 @@ private:
       }
   }
 
-  std::optional<risk::loss_gap> check_limit(const risk::day_loss& lost, const std::string& scope,
-                                            const risk::loss_limit& limit, watched_limit& watched) {
+  std::optional<risk::loss_gap> check_limit(const risk::holdings& held, const risk::heard_marks& marks,
+                                            const risk::day_loss& lost, const std::string& scope,
+                                            watched_limit& watched) {
     const auto at = now();
+    const auto& limit = *held.rules->limits().at(scope).loss;
     watched.acts_alone_at.reset();
     auto verdict = watched.decisions.check(lost, limit.amount, at.steady);
     if (verdict.raises_alert && inputs_.tell)
@@ -279,6 +283,19 @@ private:
           fmt::format("{} lacks {}: the loss limit goes by what is known, and what it cannot value is "
                       "reduce-only",
                       inputs_.node, lost.gap.lacks)));
+    watched.split =
+        verdict.is_reached ? watched.split.value_or(risk::split_watch{at.steady}) : std::optional<risk::split_watch>{};
+    if (watched.split && limit.flatten_slippage) {
+      auto& board = inputs_.strategies->board()->accounts();
+      const auto awaited = watched.split->awaited(
+          held, scope, marks.fresh, std::bind_front(&risk::account_board::latest_positions, &board), at.steady);
+      for (const auto& account : awaited)
+        inputs_.accounts->hurry(account);
+      if (!awaited.empty())
+        return risk::loss_gap{.lacks = "the size of a position whose price has jumped",
+                              .is_whole_scope = true,
+                              .sizes = risk::sizes_in(held, scope)};
+    }
     if (verdict.is_reached && at.steady >= watched.rests_until) {
       watched.rests_until = at.steady + 2 * loss_check_every;
       write(risk::command::loss_reached{scope, limit, lost.loss, base::to_unix_ms(at.wall), true});

@@ -316,7 +316,8 @@ void target_runner::send_order(const risk::closing_order& wanted, std::uint64_t 
     if (said.reason == reason::price_out_of_range)
       asker->decisions.narrow(place);
     asker->decisions.answered(place, said.is_done() ? "" : "its order has failed: " + said.text,
-                              is_unknown || said.reason == reason::not_live || said.reason == reason::over_budget, now);
+                              is_unknown || said.reason == reason::not_live || said.reason == reason::over_budget, now,
+                              said.reason == reason::not_reducing);
     if (is_alone) // no ledger tells when it is over
       asker->decisions.await_reading(now + (is_unknown ? request_max : risk::target_run::pause_min));
   });

@@ -26,8 +26,8 @@ std::string why_misnamed(const pool_spec& pool, const std::string& id, const poo
                        "give one of them another `account`",
                        pool.name, id, other.name, other_id, pool.account);
   if (pool.account != other.account && id == other_id)
-    return fmt::format("{} and {} trade on the account {}, but call it {} and {}: put both under one exchange, with "
-                       "one `account`",
+    return fmt::format("{} and {} trade on the account {}, but call it {} and {}: give it one name, under one "
+                       "exchange and one `account`",
                        pool.name, other.name, id, pool.account, other.account);
   return {};
 }
@@ -41,17 +41,25 @@ void judge_account(const pool_state& state, const std::vector<pool_offer>& offer
   const auto* id = row_of(tables.accounts, pool.identity);
   tenure.account_doubt.clear();
   tenure.awaits_account = false;
-  for (const auto& beside : offers) {
-    const auto* row = row_of(tables.pools, beside.spec.name);
-    if (row == nullptr || row->spec.identity == pool.identity || !tenure.account_doubt.empty() ||
-        !session::site_of(*beside.each.exchange).is_same_as(session::site_of(*offer.each.exchange)))
+  for (const auto& [name, row] : tables.pools) {
+    const auto& other = row.spec;
+    const auto* beside = find_offer(offers, name);
+    const bool has_same_key = other.identity == pool.identity;
+    // A pool that has left the configuration counts for as long as it has something to hand over.
+    if (name == pool.name || !tenure.account_doubt.empty() || (has_same_key && other.account == pool.account) ||
+        (other.count == 0 && !has_position(state, name)))
       continue;
-    const auto* other_id = row_of(tables.accounts, row->spec.identity);
+    if (!has_same_key &&
+        (beside != nullptr
+             ? !session::site_of(*beside->each.exchange).is_same_as(session::site_of(*offer.each.exchange))
+             : other.exchange != pool.exchange))
+      continue;
+    const auto* other_id = row_of(tables.accounts, other.identity);
     tenure.awaits_account = id == nullptr && !is_unreadable && !has_stake(state, pool.name);
     if (tenure.awaits_account)
       tenure.account_doubt = "the exchange has not said yet which account the pool's key is of";
-    else if (id != nullptr && other_id != nullptr && (!has_stake(state, pool.name) || has_stake(state, row->spec.name)))
-      tenure.account_doubt = why_misnamed(pool, *id, row->spec, *other_id);
+    else if (id != nullptr && other_id != nullptr && (!has_stake(state, pool.name) || has_stake(state, name)))
+      tenure.account_doubt = why_misnamed(pool, *id, other, *other_id);
   }
 }
 

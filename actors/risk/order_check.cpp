@@ -203,7 +203,7 @@ verdict check_units(const std::string& scope, const applied_limits& all, const c
 /// A combination trades in its legs, where it would pass their limits unseen.
 verdict check_legs(const rule_book& rules, const std::string& scope, const checked_request& request) {
   const auto& instrument = request.terms.instrument;
-  if (!request.evidence || request.evidence->amount_currency.empty() || !venues::is_combination_name(instrument))
+  if (!venues::is_combination_name(instrument))
     return std::nullopt;
   const auto& limits = rules.limits().at(scope).instruments;
   if (const auto* own = entry_of(limits, instrument);

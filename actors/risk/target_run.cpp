@@ -331,7 +331,7 @@ bool target_run::takes_turn(turn& now, const leg& planned) {
   if (!(may_meet && (is_new || known.is_outage || is_taken_again || known.tries < try_budget::free_tries)) &&
       !CAFNODE_MUTANT(fruitless_tries_unpaced)) {
     // Refused orders have a line of their own, so that a stop's rest never waits behind options without bids.
-    const bool is_urgent = may_meet && was_refused;
+    const bool is_urgent = may_meet && was_refused && !known.is_refused_for_size;
     auto& due = now.budget.due[{pool.account, is_urgent}];
     if (!known.turn_due) {
       known.turn_due = std::max(due, now.at);
@@ -536,7 +536,8 @@ void target_run::compare_with_exchange(turn& now, const pool_holdings& pool) con
                 obstacle::none);
 }
 
-void target_run::answered(const position_place& place, std::string failure, bool is_outage, base::time_point now) {
+void target_run::answered(const position_place& place, std::string failure, bool is_outage, base::time_point now,
+                          bool is_for_size) {
   constexpr std::size_t failure_bytes_max = 300;
   auto& known = positions_[place];
   if (known.size.is_zero() || known.due == base::time_point{}) // its fill came first
@@ -545,6 +546,7 @@ void target_run::answered(const position_place& place, std::string failure, bool
   if (std::exchange(known.is_outage, is_outage) != is_outage) // one obstacle says nothing about the other
     known.pause = pause_min;
   known.has_failed = true;
+  known.is_refused_for_size = is_for_size;
   known.due = std::max(now + pause_min, known.sent_at + known.pause); // far nodes need long for the answer
   known.pause = std::min<base::duration>(2 * known.pause, pause_max);
 }

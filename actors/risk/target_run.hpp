@@ -57,7 +57,9 @@ public:
                                  const std::set<position_place>& busy, base::time_point now, try_budget& budget);
 
   /// `failure` is empty if the exchange has taken the order. `is_outage`: the pool could not ask the exchange.
-  void answered(const position_place& place, std::string failure, bool is_outage, base::time_point now);
+  /// `is_for_size`: it was refused for its amount, which a quicker retry does not mend.
+  void answered(const position_place& place, std::string failure, bool is_outage, base::time_point now,
+                bool is_for_size = false);
 
   /// Without a master, the next order waits for a reading of the account from after that time.
   void await_reading(base::time_point from) { changed_ = readings_due_ = std::max(changed_, from); }
@@ -86,6 +88,7 @@ private:
     base::duration pause = pause_min;
     std::string failure{};
     bool is_outage = false;
+    bool is_refused_for_size = false;
     bool has_failed = false;                            // the latest order has closed nothing, so far
     base::numeric last_order{};                         // its amount
     std::pair<base::numeric, base::numeric> tried_at{}; // its limit, and the best price then

@@ -26,15 +26,21 @@ public:
   /// The connection must not go live, since its orders might count in another account than they trade in.
   [[nodiscard]] bool holds_orders() const noexcept { return holds_orders_; }
 
+  /// Its orders or positions are in one account, and its key is not known to be of that. No exit must leave either.
+  [[nodiscard]] bool holds_exits();
+
 private:
+  void note_login();
+  [[nodiscard]] std::string account_at_stake() const;
   [[nodiscard]] bool ask();
-  /// False: its ledger holds something in another account.
-  [[nodiscard]] bool join(const std::string& account);
+  void refuse(const std::string& found);
+  void join(const std::string& account);
 
   process::process_base& client_;
   session_context& context_;
   client_calls calls_;
   account_login login_;
+  std::string stake_; // the account in which a connection of this name had orders or positions at the login
   bool holds_orders_ = false;
   process::timer timer_;
 };

@@ -28,8 +28,12 @@ void fields(Archive& all, stored_account& of) {
 } // namespace
 
 account_site site_of(const conf::exchange_config& exchange) {
+  const auto* family = conf::family_of(exchange.venue, exchange.url.host);
   return {fmt::format("{} {}", conf::word_of(exchange.venue), conf::market_of(exchange)),
-          fmt::format("{}:{}", exchange.url.host, exchange.url.port), exchange.name};
+          family == nullptr ? fmt::format("{}:{}", exchange.url.host, exchange.url.port)
+          : family->is_test ? "test"
+                            : "live",
+          exchange.name};
 }
 
 std::string key_at(const account_site& site, std::string_view client_id) {

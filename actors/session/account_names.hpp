@@ -12,7 +12,7 @@ namespace cafnode::session {
 /// Where an account is. Two markets of one login count as two places, since they have other orders and positions.
 struct account_site {
   std::string market;   // with its venue
-  std::string address;  // host and port
+  std::string address;  // "live" or "test" for the venue's own hosts; otherwise host and port
   std::string exchange; // the name of the entry, which may get another address of the same site
 
   [[nodiscard]] bool is_same_as(const account_site& other) const noexcept {

@@ -83,7 +83,14 @@ void exchange_client::ask_for_reconciliation() {
 void exchange_client::allow_exits() {
   if (phase_.current() != phase::reconciling || !gate_)
     return;
-  sends_exits_ = true;
+  sends_exits_ = !account_.holds_exits();
+  if (!sends_exits_) {
+    exits_timer_ = after(exits_wait_max, [this] {
+      account_.look();
+      allow_exits();
+    });
+    return show_what_is_missing();
+  }
   process::tell(*this, gate_, exits_allowed{});
   show_what_is_missing();
   if (!is_reading_) // not from inside the machine
@@ -256,7 +263,7 @@ venues::request_id exchange_client::submit(const orders::question& question) {
 
 bool exchange_client::on_account_request(const account_request& request) {
   const venues::credits cost{0, context_->config.query_credits, 0};
-  if (!is_set_up_ || stopping_ || phase_.current() == phase::closed ||
+  if (!resumed_ || stopping_ || phase_.current() == phase::closed ||
       !context_->spending.take_query(cost.other, now().steady))
     return false;
   account_request_ = {runner_->call(&venues::machine::read, request.query.method, request.query.params), request};

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::string_view not_the_pools_id =
     "the client id is not that of its pool: `cafctl pool rotate` takes a key of "
-    "the same account; for another one put the old id back, and cancel the orders first";
+    "the same account that may read its ID; for another account put the old id back, and first cancel the orders "
+    "and close the positions";
 
 std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
   if (wanted.as_spare)

@@ -75,6 +75,11 @@ bool own_accounts::is_unreadable(const account_login& login) const {
   return question != questions_.end() && question->second.is_refused;
 }
 
+void own_accounts::ask_again(const account_login& login) {
+  if (const auto question = questions_.find(login.key); question != questions_.end())
+    question->second.is_refused = false;
+}
+
 std::shared_ptr<rate_budget> own_accounts::budget_of(const std::string& account,
                                                      const conf::exchange_config& exchange) {
   if (auto known = budgets_[account].lock())

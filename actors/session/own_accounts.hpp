@@ -49,6 +49,9 @@ public:
 
   [[nodiscard]] bool is_unreadable(const account_login& login) const;
 
+  /// The key may get the right to read it before the next login.
+  void ask_again(const account_login& login);
+
   /// It goes on from what the account had left when the last process wrote it down.
   [[nodiscard]] std::shared_ptr<rate_budget> budget_of(const std::string& account,
                                                        const conf::exchange_config& exchange);

@@ -73,6 +73,8 @@ bool read_booking_rows(const json::tree& rows, const payment_keys& keys, std::st
     const auto known = to.size();
     if (!read_payment_row(row, keys, to))
       return false;
+    if (word == words.end() && to.size() == known) // it may have moved the position, and no money
+      to.push_back({row[keys.id].text, row[keys.instrument].text, {}, {}, whole_in(row[keys.time])});
     for (auto& payment : to | std::views::drop(known)) {
       payment.id += '/' + type; // an ID may be unique only within its type
       payment.is_fee = kind == booking_kind::fee;
@@ -154,7 +156,7 @@ std::string_view funding_reading::take(std::string_view answer) {
 funding_page funding_reading::result() const {
   auto all = payments_;
   std::erase_if(all, [this](const funding_payment& one) {
-    return one.amount.is_zero() || one.at_ms < at_.from_ms || one.at_ms > at_.until_ms;
+    return (one.amount.is_zero() && one.unknown_word.empty()) || one.at_ms < at_.from_ms || one.at_ms > at_.until_ms;
   });
   std::ranges::sort(all, {}, [](const funding_payment& one) { return std::tie(one.at_ms, one.id); });
   const auto is_same = [](const funding_payment& one, const funding_payment& other) { return one.id == other.id; };

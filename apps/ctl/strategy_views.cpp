@@ -200,7 +200,8 @@ std::string halt_lines(received<api::list<api::halt>> halts, received<api::list<
     auto scope = text_of(each.scope());
     std::ranges::replace(scope, ':', ' ');
     out += tinted(fmt::format("{:<13}{}: {} in {}, after a {}, until `cafctl position set`", "reduce-only", scope,
-                              each.instrument(), each.pool(), each.cause()),
+                              each.instrument(), each.pool(),
+                              is_given(each.word()) ? "booking `" + text_of(each.word()) + "`" : text_of(each.cause())),
                   tint::bad, how) +
            "\n";
   }

@@ -114,20 +114,32 @@ orders::exposure in_account(const pool_usage& usage, const pool_accounts& accoun
   return sum;
 }
 
+/// A bare number for one instrument counts in that instrument's own unit.
+std::string unit_shown(const node_views& views, const std::string& instrument, const risk::instrument_limits& limits,
+                       const risk::measure& measure) {
+  const auto& unit = limits.*measure.unit;
+  if (unit.currency.empty() && !instrument.empty() && limits.*measure.number && views.instruments)
+    for (const auto& [exchange, book] : views.instruments())
+      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
+        return risk::unit_text(risk::unit_of(*table->find(instrument), measure));
+  return risk::unit_text(unit);
+}
+
 api::limited describe_scope(const node_views& views, const std::string& scope, const risk::rule_book& rules,
                             const pool_usage& usage, const pool_accounts& accounts) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
   api::list<api::limits> limit_rows;
   for (const auto& [instrument, row] : limits.instruments)
-    limit_rows.add(api::limits{.instrument = api::unless_empty(instrument),
-                               .max_amount = row.amount,
-                               .max_value = row.value,
-                               .collar_percent = row.collar,
-                               .max_position = row.position,
-                               .amount_unit = api::unless_empty(risk::unit_text(row.amount_unit)),
-                               .value_unit = api::unless_empty(risk::unit_text(row.value_unit)),
-                               .position_unit = api::unless_empty(risk::unit_text(row.position_unit))});
+    limit_rows.add(
+        api::limits{.instrument = api::unless_empty(instrument),
+                    .max_amount = row.amount,
+                    .max_value = row.value,
+                    .collar_percent = row.collar,
+                    .max_position = row.position,
+                    .amount_unit = api::unless_empty(unit_shown(views, instrument, row, risk::amount_measure)),
+                    .value_unit = api::unless_empty(unit_shown(views, instrument, row, risk::value_measure)),
+                    .position_unit = api::unless_empty(unit_shown(views, instrument, row, risk::position_measure))});
   api::list<api::usage> usage_rows;
   for (const auto& [where, row] : usage) {
     const auto& [instrument, pool] = where;
@@ -209,7 +221,8 @@ halt_lists describe_halts(const node_views& views) {
                                             .instrument = row->instrument,
                                             .cause = to_string(row->cause),
                                             .change = row->change,
-                                            .at_ms = row->at_ms});
+                                            .at_ms = row->at_ms,
+                                            .word = api::unless_empty(row->unknown_word)});
   return lists;
 }
 
@@ -267,7 +280,7 @@ std::vector<std::string> risk_troubles(const node_views& views) {
                                 gap.lacks, gap.is_whole_scope ? " in any instrument" : " where a value is old"));
   if (const auto count = risk::restrictions(*rules).size(); count != 0)
     all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
-                              count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));
+                              count == 1 ? "a position is" : fmt::format("{} positions are", count)));
   return all;
 }
 

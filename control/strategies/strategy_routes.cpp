@@ -119,7 +119,8 @@ std::optional<api_fault> why_no_unit(const node_views& views, const risk::comman
       if (!fault)
         fault = bad_request(fmt::format("{} is not the unit of the {} of {}", stated.currency, measure.name,
                                         wanted.instrument.empty() ? "any instrument" : listed.name),
-                            fmt::format("that of {} is in {}", listed.name, unit.currency));
+                            fmt::format("write a number and the currency of the instrument's {}s, as in 100{} for {}",
+                                        measure.is_value() ? "value" : "amount", unit.currency, listed.name));
     }
   }
   return fault;
@@ -289,6 +290,12 @@ std::vector<std::string> limit_warnings(const risk::command::set_limits& wanted,
                               wanted.rate == 0U ? "lifted" : "set", wanted.instrument));
   if (wanted.loss && !wanted.instrument.empty())
     all.push_back("the loss limit is for all instruments together, not only for " + wanted.instrument);
+  for (const auto& measure : risk::measures)
+    if (const auto& number = wanted.limits.*measure.number;
+        number && !number->is_zero() && wanted.instrument.empty() && !(wanted.limits.*measure.unit).is_stated())
+      all.push_back(fmt::format("the {0} limit has no unit: it counts in that of the first order that it limits, which "
+                                "may be a coin. Write `--max-{0} {1}USD` if dollars are meant",
+                                measure.name, number->to_string()));
   if (!why_idle_key.empty() && !wanted.clears)
     all.push_back(why_idle_key + ": it places no order that a limit could refuse");
   return all;

@@ -56,6 +56,19 @@ def a_split_makes_the_profit_unknown(binaries: Path, _: object) -> None:
         expect(lots_held(rig) == 20 and holding(rig, "maker")["profit"]["day"] is None, "the profit has a figure")
 
 
+def no_limit_sells_on_a_split_that_is_heard_late(binaries: Path, _: object) -> None:
+    with trading(binaries, VENUES["bybit-linear"]) as (rig, market):
+        rig.allowed_alarms = ("position_differs",)
+        go_long(rig)
+        rig.ctl("order cancel stop@maker")
+        rig.ctl("limit set --key maker --max-loss 50 --loss-currency USDT --flatten-on-loss 1")
+        market.fault("lose_events", for_ms=3000)
+        market.fault("liquidate", params={"how": "split"})
+        move(rig, 30_000)
+        wait_for("the word is found", lambda: "ForwardSplit" in str(rig.events("position_uncertain")))
+        expect(lots_held(rig) == 20, "the limit has sold")
+
+
 def book_an_unknown_word(binaries: Path, row: str) -> None:
     with trading(binaries, VENUES[row]) as (rig, market):
         def is_told() -> bool:
@@ -77,4 +90,5 @@ def an_unknown_booking_is_no_zero(binaries: Path, _: object) -> None:
 
 if __name__ == "__main__":
     check("bookings", [a_liquidation_in_steps_counts_at_its_prices, a_transfer_at_deribit_counts_like_a_trade,
-                       a_split_makes_the_profit_unknown, an_unknown_booking_is_no_zero])
+                       a_split_makes_the_profit_unknown, an_unknown_booking_is_no_zero,
+                       no_limit_sells_on_a_split_that_is_heard_late])

@@ -500,11 +500,17 @@ void admission_queue::wake_by(base::time_point at) {
 }
 
 risk_check::preview admission_queue::look_at_risk(const turn& next) const {
-  if (const auto* order = std::get_if<new_order>(&next); order != nullptr && !order->wanted.reduce_only)
-    if (const auto& tenure = core_.context.outside.tenure; tenure && !tenure->account_doubt.empty())
-      return {risk::risk_refusal{tenure->awaits_account ? refusal_reason::not_live : refusal_reason::halted,
-                                 tenure->account_doubt},
-              tenure->awaits_account};
+  const auto adds_risk = [&] {
+    if (const auto* order = std::get_if<new_order>(&next))
+      return !order->wanted.reduce_only && order->wanted.purpose != orders::purpose::flatten;
+    const auto* order = core_.find_live(std::get<std::uint64_t>(next));
+    const auto* edit = edits_.find(std::get<std::uint64_t>(next));
+    return order != nullptr && edit != nullptr && !order->asked.reduce_only && edit->amount > order->amount;
+  };
+  if (const auto& tenure = core_.context.outside.tenure; tenure && !tenure->account_doubt.empty() && adds_risk())
+    return {risk::risk_refusal{tenure->awaits_account ? refusal_reason::not_live : refusal_reason::halted,
+                               tenure->account_doubt},
+            tenure->awaits_account};
   // A fill that came first, and that nobody heard of, would count as what the account held before.
   if (const auto* order = std::get_if<new_order>(&next);
       order != nullptr && core_.context.awaits_positions && !order->wanted.reduce_only)

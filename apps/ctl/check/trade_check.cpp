@@ -54,9 +54,12 @@ std::optional<venues::balance_report> balance_in(const reply& answer, const std:
 void trade_check::run(const note_taker& note) {
   const auto earlier = read_position();
   const auto before = balance_in(session_.ask(&venues::machine::list_balances), rules_.settlement_currency);
-  if (rules_.kind != "future" || !earlier || !earlier->size.is_zero() || !before)
-    return note("trade_open", {verdict::failed, "it takes a future in which the account has no position, and a balance "
-                                                "in its currency: name another with --instrument"});
+  if (earlier && !earlier->size.is_zero())
+    return note("trade_open", {verdict::failed, fmt::format("the account holds {} {}: close that first",
+                                                            earlier->size.to_string(), rules_.name)});
+  if (rules_.kind != "future" || !earlier || !before)
+    return note("trade_open", {verdict::failed, "it takes a future, the account's positions and a balance in its "
+                                                "currency: name another with --instrument"});
   const auto since_ms = session_.exchange_ms() - 1'000;
   auto position = open();
   if (!position)
@@ -74,22 +77,20 @@ void trade_check::run(const note_taker& note) {
 
 bool trade_check::close_position() {
   constexpr int tries_max = 3;
-  for (int tries = 0; openings_ != 0; ++tries) {
-    // A list may lag behind the last order.
-    session_.connection().pause(tries == 0 && session_.settings().interruptions() != 0 ? session_.lag() : 0ms);
+  for (int tries = 0; may_hold_ && tries < tries_max; ++tries) {
+    if (tries == 0 && session_.settings().warn)
+      session_.settings().warn("closing the position in " + rules_.name + ", which takes some seconds");
     if (!session_.connection().is_ready())
       static_cast<void>(session_.log_in(false));
-    const auto position = tries == 0 ? read_position() : await_position({}, patience());
-    if (position && position->size.is_zero())
-      break;
-    if (tries == tries_max)
-      return false;
     auto exit = next_order(venues::side::sell);
     exit.reduce_only = true;
     session_.send(std::move(exit));
+    session_.connection().pause(session_.lag()); // until then a list may lack the buy
+    const auto position = read_position();
+    may_hold_ = !position || !position->size.is_zero();
   }
   session_.clean_up();
-  return true;
+  return !may_hold_;
 }
 
 base::duration trade_check::patience() const {
@@ -129,7 +130,7 @@ venues::order_request trade_check::next_order(venues::side side) {
 }
 
 base::result<venues::position_report, std::string> trade_check::open() {
-  ++openings_;
+  may_hold_ = true;
   if (const auto answer = session_.send(next_order(venues::side::buy)); answer.failure)
     return base::failure{answer.failure->text};
   auto position = await_position(amount_, patience());
@@ -213,6 +214,7 @@ assessment trade_check::flatten(const venues::position_report& position) {
     return {verdict::failed, answer.failure->text};
   if (const auto left = await_position({}, patience()); !left || !left->size.is_zero())
     return {verdict::failed, "a reduce-only sell 1 % below the mark price has not closed the position"};
+  may_hold_ = false;
   return {verdict::held, "a reduce-only sell 1 % below the mark price has closed the position"};
 }
 

@@ -46,7 +46,7 @@ private:
   base::numeric amount_;
   std::string label_;
   int orders_ = 0;
-  int openings_ = 0;
+  bool may_hold_ = false;     // a buy was sent, and its position was not seen to go
   bool holds_others_ = false; // the account has positions in other instruments, which move its equity too
 };
 

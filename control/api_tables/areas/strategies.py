@@ -26,7 +26,8 @@ RESTRICTION = Object(
     Field("cause", Words("liquidation", "deleveraging", "settlement", "difference"),
           "what has changed the account's position; `difference` means that no trade explains the change"),
     Field("change", DECIMAL, "by how much the account's position has changed"),
-    Field("at_ms", INTEGER, "Unix time of the change"))
+    Field("at_ms", INTEGER, "Unix time of the change"),
+    Field("word", OrNull(TEXT), "the exchange's word for a booking that the nodes cannot count"))
 
 HALTS_AND_RESTRICTIONS = (
     Field("halts", ListOf(HALT), "all halts in force"),

@@ -110,7 +110,6 @@ TEST_CASE_FIXTURE(check_fixture, "a limit measures only the orders that are in i
 TEST_CASE_FIXTURE(check_fixture, "a spread does not get round the position limit of its leg") {
   auto spread = buy("5");
   spread.terms.instrument = "BTC-FS-27DEC24_PERP";
-  spread.evidence = {.amount_currency = "USD", .value_currency = "USD"};
   accept(rules, command::set_limits{"key:maker", "BTC-PERPETUAL", {.amount = dec("1")}});
   CHECK(check(spread) == "passes");
   accept(rules, command::set_limits{"key:maker", "BTC-PERPETUAL", {.position = dec("1")}});

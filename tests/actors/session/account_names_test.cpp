@@ -25,4 +25,16 @@ TEST_CASE("an account has one name, and a name one account, also after a restart
   CHECK(stored.can_confuse(site, "x/new"));
 }
 
+TEST_CASE("all of a venue's live hosts are one site, and its testnet is another") {
+  const auto site_at = [](const char* entry, const char* host) {
+    conf::exchange_config exchange;
+    exchange.name = entry;
+    exchange.venue = conf::venue::okx;
+    exchange.url.host = host;
+    return site_of(exchange);
+  };
+  CHECK(site_at("x", "ws.okx.com").is_same_as(site_at("y", "wseea.okx.com")));
+  CHECK_FALSE(site_at("x", "ws.okx.com").is_same_as(site_at("y", "wspap.okx.com")));
+}
+
 } // namespace cafnode::session

@@ -121,6 +121,8 @@ TEST_CASE("the log is read after the funding, which counts without it") {
   const auto all = result_of(reading, {"[" + bill("2") + "," + bill("10") + "," + bill("777") + "]"}).payments;
   REQUIRE(all.size() == 2);
   CHECK((all[0].is_fee && all[0].unknown_word.empty() && all[1].unknown_word == "777"));
+  const auto moneyless = object({{"billId", "1"}, {"type", "777"}, {"instId", "X"}, {"balChg", ""}, {"ts", "20"}});
+  CHECK(result_of(reading, {"[" + moneyless + "]"}).payments.at(0).unknown_word == "777");
   CHECK((reading.skip() && !reading.next()));
   CHECK_FALSE(funding_reading{dialect_of("okx"), {}, 0, 100}.skip());
 }

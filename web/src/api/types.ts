@@ -1776,6 +1776,7 @@ export interface Restriction {
   cause: "liquidation" | "deleveraging" | "settlement" | "difference";
   change: string;
   at_ms: number;
+  word: string | null;
 }
 
 export interface ResumeResult extends RuleChange {
