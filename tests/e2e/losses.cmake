@@ -7,9 +7,10 @@ cafnode_script_test(losses ${CAFNODE_CLIENT_PYTHON}
     a_liquidated_key_takes_nothing_from_the_next a_flatten_asks_the_exchange_before_it_cancels_a_stop
     a_loss_limit_outlives_its_prices_and_its_nodes)
 cafnode_script_test(limit_meanings ${CAFNODE_CLIENT_PYTHON})
-cafnode_script_test(account_identity ${CAFNODE_CLIENT_PYTHON})
+cafnode_script_test(account_identity ${CAFNODE_CLIENT_PYTHON} EXTENDED nor_does_one_whose_id_is_late)
 cafnode_script_test(bookings ${CAFNODE_CLIENT_PYTHON} EXTENDED an_unknown_booking_is_no_zero)
-cafnode_script_test(trade_check ${CAFNODE_CLIENT_PYTHON} EXTENDED its_figures_agree_at_the_others)
+cafnode_script_test(trade_check ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED its_figures_agree_at_the_others a_lost_connection_leaves_no_position)
 cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_stop_shrinks_on_the_other_exchanges a_cluster_closes_an_earlier_holding
     a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges

@@ -54,6 +54,16 @@ def an_interruption_leaves_no_position(binaries: Path, _: object) -> None:
         expect(is_flat(trial), "a position is left")
 
 
+def a_lost_connection_leaves_no_position(binaries: Path, _: object) -> None:
+    with Trial(binaries, "deribit") as trial:
+        process = start(trial)
+        wait_for("it has bought", lambda: trial.log("order_filled"))
+        trial.fault("query_lag", params={"ms": 1500})  # the list of positions still says that there is none
+        trial.fault("close", params={"how": "rst"})
+        process.communicate(timeout=120)
+        expect(is_flat(trial), "a position is left")
+
+
 def it_trades_only_at_a_testnet(binaries: Path, _: object) -> None:
     with Trial(binaries, "deribit") as trial:
         trial.entry["url"] = {"host": "exchange.invalid", "port": 443, "tls": True}
@@ -64,4 +74,5 @@ def it_trades_only_at_a_testnet(binaries: Path, _: object) -> None:
 
 if __name__ == "__main__":
     check("trade_check", [its_figures_agree_at_deribit, its_figures_agree_at_the_others,
-                          an_interruption_leaves_no_position, it_trades_only_at_a_testnet])
+                          an_interruption_leaves_no_position, a_lost_connection_leaves_no_position,
+                          it_trades_only_at_a_testnet])
