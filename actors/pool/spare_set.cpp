@@ -15,7 +15,7 @@ constexpr std::chrono::seconds spare_setup_max{20};
 constexpr std::chrono::seconds spare_reserved_max{2};
 constexpr std::chrono::seconds surplus_kept_for{30}; // two nodes of equal fitness must not log in by turns
 constexpr std::chrono::seconds wait_after_failed_spare{60};
-constexpr std::chrono::seconds wait_after_failed_session{10}; // where the node has no other of that account
+constexpr std::chrono::seconds wait_after_failed_session{10}; // where the node needs it for more than speed
 
 /// The version covers account, key and count.
 bool runs_as(const pool_offer& one, const pool_offer& other) {
@@ -57,10 +57,12 @@ bool spare_set::is_usable(spare& one) {
   const auto* offer = find_offer(at_.offers, one.offer.spec.name);
   const auto age = at_.now() - one.since;
   if (is_live(*one.record)) {
-    one.was_live = true;
+    if (!std::exchange(one.was_live, true))
+      ++demands_[one.offer.spec.name].logins;
     if (one.is_reserved)
       return age < spare_reserved_max;
-    return offer != nullptr && runs_as(*offer, one.offer) &&
+    // A socket from before a setback does not show that a dial works.
+    return offer != nullptr && runs_as(*offer, one.offer) && !is_on_trial(*offer) &&
            !lacks_socket(at_.tables(), at_.inputs.node, offer->spec.exchange);
   }
   if (one.was_live)
@@ -68,7 +70,8 @@ bool spare_set::is_usable(spare& one) {
   if (age < spare_setup_max && one.record->view().closed.cause.empty())
     return !at_.has_lease() || is_account_at_rest(at_.tables(), one.offer.spec);
   demands_[one.offer.spec.name].start_from =
-      at_.now() + (is_only_session(one.offer) ? wait_after_failed_session : wait_after_failed_spare);
+      at_.now() +
+      (is_only_session(one.offer) || is_on_trial(one.offer) ? wait_after_failed_session : wait_after_failed_spare);
   return false;
 }
 
@@ -93,6 +96,24 @@ bool spare_set::is_only_session(const pool_offer& offer) const {
   return first != at_.offers.end() && first->spec.name == offer.spec.name;
 }
 
+bool spare_set::is_on_trial(const pool_offer& offer) const {
+  const auto* own = row_of(at_.picture.seen.nodes, at_.inputs.node);
+  const auto spec = own != nullptr && !own->setbacks.empty() ? logged_spec(offer) : std::nullopt;
+  const auto* setback = spec && at_.tables().can_serve(offer.spec, *spec)
+                            ? setback_to_try(at_.tables(), at_.picture.seen, *spec, at_.inputs.node)
+                            : nullptr;
+  const auto* pool = row_of(demands_, offer.spec.name);
+  return setback != nullptr && pool != nullptr && setback->logins == pool->logins;
+}
+
+std::vector<spare_logins> spare_set::logins() const {
+  std::vector<spare_logins> counts;
+  for (const auto& [name, pool] : demands_)
+    if (pool.logins != 0)
+      counts.push_back({name, pool.logins});
+  return counts;
+}
+
 bool spare_set::may_be_taken(const pool_offer& offer) const {
   const auto& proxies = at_.inputs.depot.egress;
   return offer.spec.rules.spares != 0 &&
@@ -105,7 +126,7 @@ bool spare_set::may_start(const pool_offer& offer) const {
 
 std::uint32_t spare_set::count_wanted(const pool_offer& offer) const {
   const auto spec = may_be_taken(offer) ? logged_spec(offer) : std::nullopt;
-  return std::max(is_only_session(offer) ? 1U : 0U,
+  return std::max(is_only_session(offer) || is_on_trial(offer) ? 1U : 0U,
                   spec ? spares_wanted(at_.tables(), at_.picture.seen, *spec, at_.inputs.node, offer.spec.rules.spares)
                        : 0U);
 }

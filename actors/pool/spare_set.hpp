@@ -6,7 +6,8 @@ namespace cafnode::pool {
 
 /// The spares of this node: sessions that have logged in and subscribed, and carry no orders. A node without a
 /// connection of an account keeps one, to hear the account's stream and to cancel and close there. With `pool.spares`,
-/// a connection that comes to this node takes the socket of one instead of dialing.
+/// a connection that comes to this node takes the socket of one instead of dialing. After a connection has failed
+/// here, a new spare shows when the node can log in again.
 ///
 /// A spare must not delay a real connection. So it never reconnects, and is set up only while its account is at rest or
 /// the node has no master.
@@ -22,6 +23,8 @@ public:
 
   /// Of the live spares that log in to the account of this pool.
   [[nodiscard]] std::vector<caf::actor> gates_for(const pool_spec& pool) const;
+
+  [[nodiscard]] std::vector<spare_logins> logins() const;
 
   /// Stops those of the pool, whose key has changed.
   void renew(std::string_view pool);
@@ -40,12 +43,15 @@ private:
     std::uint32_t wanted = 0;
     base::time_point wanted_since{};
     base::time_point start_from{};
+    std::uint32_t logins = 0;
   };
 
   void follow(const pool_offer& offer, demand& pool);
   /// The pool as the log has it, with this node's bound on sessions. None: the log lacks it.
   [[nodiscard]] std::optional<pool_spec> logged_spec(const pool_offer& offer) const;
   [[nodiscard]] bool is_only_session(const pool_offer& offer) const;
+  /// Whether a setback of this node waits for the next login.
+  [[nodiscard]] bool is_on_trial(const pool_offer& offer) const;
   [[nodiscard]] bool may_be_taken(const pool_offer& offer) const;
   [[nodiscard]] bool may_start(const pool_offer& offer) const;
   [[nodiscard]] std::uint32_t count_wanted(const pool_offer& offer) const;

@@ -288,6 +288,7 @@ void pool_keeper::report() {
   made.waits = parts_->sessions.waits();
   short_of_ = short_of;
   made.demands = std::move(demands);
+  made.logins = parts_->sessions.spares().logins();
   made.outlook = parts_->health.outlook();
   reported_ = at.out.push(std::move(made));
   report_due_ = at.now() + report_every;

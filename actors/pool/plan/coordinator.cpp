@@ -298,7 +298,7 @@ void coordinator::rebalance(round& now, const pool_spec& pool) {
     if (now.seen.now < sight.calm_from || !sight.noises.contains(pool.name))
       nodes.veto(name, "has just had trouble");
   for (const auto& each : nodes.all())
-    if (each.is_evacuated)
+    if (each.is_evacuated || each.setback != nullptr)
       nodes.veto(each.node, "is not well");
   for (const auto& [node, load] : lightest) {
     nodes.add(node, -1);

@@ -8,7 +8,7 @@ namespace cafnode::pool {
 
 namespace {
 
-constexpr std::chrono::minutes calm_after_failure{10};
+constexpr std::chrono::minutes setback_max{10}; // for a node that has no room for a spare
 constexpr std::chrono::seconds inherited_wait_max{30};
 constexpr std::chrono::seconds marker_wait_max{120}; // then its owner goes on without one
 constexpr double failures_kept_each_second = 1 - 1.0 / (6 * 3600);
@@ -27,17 +27,13 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
     if (before.node.empty() || before.is_heard != seen.link.is_heard)
       seen.link_since = now;
     look_at_node(seen, row);
-    look_at_setbacks(seen, row, tables);
   }
   strangers = static_cast<std::size_t>(std::ranges::count_if(links, [&](const linked_node& each) {
     const auto* row = row_of(tables.nodes, each.node);
     return each.is_heard && (row == nullptr || (!row->is.offers.empty() && row->said.reaches.empty()));
   }));
   for (const auto& [name, row] : tables.connections) {
-    look_at_connection(name, row);
-    if (const auto* owner = row_of(tables.nodes, row.node);
-        owner != nullptr && owner->reach_of(tables.spec_of(row).exchange) == nullptr)
-      connections.at(name).dark_at = now;
+    look_at_connection(tables, name, row);
     // A move at the end of that wait could take it back to the node whose address was refused.
     if (auto& seen = connections.at(name);
         row.said.trouble.starts_with(session::inherited_wait_cause) && now - seen.since <= inherited_wait_max)
@@ -70,7 +66,10 @@ void lookout::look_at_forecasts(const pool_tables& tables) {
 
 void lookout::look_at_node(node_sight& seen, const node_row& row) const {
   const bool has_restarted = std::exchange(seen.run, row.run) != row.run;
-  std::erase_if(seen.setbacks, [&](const auto& each) { return has_restarted || now >= each.second.until; });
+  std::erase_if(seen.setbacks, [&](const auto& each) {
+    const auto& [pool, known] = each;
+    return has_restarted || now >= known.until || row.said.logins_of(pool) != known.logins;
+  });
   if (now >= seen.calm_from + return_wait::forgotten_after)
     seen.returns = {};
   if (has_restarted) {
@@ -81,22 +80,6 @@ void lookout::look_at_node(node_sight& seen, const node_row& row) const {
   }
   if (std::exchange(seen.heard_at, row.heard_at) != row.heard_at)
     seen.spoke = lease_now;
-}
-
-/// After an exchange's outage every node has had a setback, and none of them is at fault.
-void lookout::look_at_setbacks(node_sight& seen, const node_row& row, const pool_tables& tables) const {
-  for (auto at = seen.setbacks.begin(); at != seen.setbacks.end();) {
-    const auto* pool = row_of(tables.pools, at->first);
-    const bool reaches = pool != nullptr && row.reach_of(pool->spec.exchange) != nullptr;
-    at->second.was_dark |= !reaches;
-    if (!reaches || !at->second.was_dark) {
-      ++at;
-      continue;
-    }
-    at = seen.setbacks.erase(at);
-    if (seen.setbacks.empty())
-      seen.calm_from = now + seen.returns.span();
-  }
 }
 
 void lookout::look_at_orders(const pool_state& state) {
@@ -129,26 +112,32 @@ void lookout::look_at_master(const std::string& name) {
   silent_master = lease_now - since > node_lease + margin ? name : std::string{};
 }
 
-void lookout::look_at_connection(const std::string& name, const connection_row& row) {
+void lookout::count_loss(node_sight& loser) const {
+  if (now - std::exchange(loser.failed, now) > node_lease) { // once for all that it had
+    ++loser.failures;
+    loser.returns.count_loss();
+  }
+  loser.calm_from = std::max(loser.calm_from, now + loser.returns.span());
+}
+
+/// A connection that fails on the next node too has a fault of the account or the exchange, which counts against none.
+void lookout::look_at_connection(const pool_tables& tables, const std::string& name, const connection_row& row) {
   auto& seen = connections.try_emplace(name, connection_sight{now, row.epoch, false, false, now}).first->second;
   const bool had_owner = std::exchange(seen.has_owner, !row.node.empty());
   auto* loser = seen.epoch != row.epoch && had_owner ? row_of(nodes, row.before) : nullptr;
-  const bool has_failed = row.cause == move_cause::failed;
-  if (loser != nullptr && (has_failed || row.cause == move_cause::lost)) {
-    if (now - std::exchange(loser->failed, now) > node_lease) { // once for all that it had
-      ++loser->failures;
-      loser->returns.count_loss();
-    }
-    loser->calm_from =
-        std::max({loser->calm_from, now + loser->returns.span(), has_failed ? now + calm_after_failure : now});
-    seen.vain_moves += has_failed ? 1 : 0;
-    // The probe can be back before the log has the move that its failure has caused.
-    const bool was_dark = seen.dark_at != base::time_point{} && now - seen.dark_at <= node_lease;
-    if (has_failed)
-      loser->setbacks[row.pool] = {now + calm_after_failure, name + ": " + row.why, was_dark};
+  if (loser != nullptr && row.cause == move_cause::lost)
+    count_loss(*loser);
+  if (loser != nullptr && row.cause == move_cause::failed) {
+    seen.suspect = seen.vain_moves++ == 0 ? row.before : std::string{};
+    loser->setbacks[row.pool] = {now + setback_max, name + ": " + row.why,
+                                 tables.nodes.at(row.before).said.logins_of(row.pool)};
   }
-  if (auto* owner = row.said.is_live && (!seen.is_live || seen.epoch != row.epoch) ? row_of(nodes, row.node) : nullptr)
+  if (auto* owner =
+          row.said.is_live && (!seen.is_live || seen.epoch != row.epoch) ? row_of(nodes, row.node) : nullptr) {
     owner->setbacks.erase(row.pool);
+    if (auto* suspect = row_of(nodes, std::exchange(seen.suspect, {})))
+      count_loss(*suspect);
+  }
   const std::tuple is{row.epoch, row.said.is_live, !row.heir.empty()};
   if (auto was = std::tie(seen.epoch, seen.is_live, seen.is_moving); was != is) {
     was = is;

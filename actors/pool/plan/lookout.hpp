@@ -29,11 +29,11 @@ struct linked_node {
 /// What the log cannot have: since when things are as they are, by this node's clock. Every node keeps it, so that a
 /// new master has nothing to learn. Pure.
 struct lookout {
-  /// A connection has failed on a node that seemed well, as with a wrong secret, and none has become live there since.
+  /// A connection has failed on a node that seemed well, as with a wrong secret, and no login has worked there since.
   struct setback {
     base::time_point until{};
     std::string why;
-    bool was_dark = false; // its probe missed the exchange then or since: the setback ends when the probe is back
+    std::uint32_t logins = 0; // of the node's spares by then; the next one ends the setback
   };
 
   struct node_sight {
@@ -62,7 +62,7 @@ struct lookout {
     bool has_owner = false;
     proof_progress proof{};       // since `since`
     base::time_point rested_at{}; // when it was last seen to wait out a refusal that an earlier owner met
-    base::time_point dark_at{};   // when its owner's probe was last seen to miss the exchange
+    std::string suspect{};        // the node that it has failed on, until the next node shows whose fault that was
 
     /// When it last changed, or got further on its way to being live.
     [[nodiscard]] base::time_point active_at() const noexcept { return std::max({since, proof.last(), rested_at}); }
@@ -98,9 +98,9 @@ struct lookout {
 
 private:
   void look_at_node(node_sight& seen, const node_row& row) const;
-  void look_at_setbacks(node_sight& seen, const node_row& row, const pool_tables& tables) const;
   void look_at_forecasts(const pool_tables& tables);
-  void look_at_connection(const std::string& name, const connection_row& row);
+  void look_at_connection(const pool_tables& tables, const std::string& name, const connection_row& row);
+  void count_loss(node_sight& loser) const;
 
   base::time_point second_due_{};
   std::string master_;

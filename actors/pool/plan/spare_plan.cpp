@@ -71,6 +71,13 @@ bool lacks_session(const pool_tables& tables, const pool_spec& pool, const std::
          std::ranges::none_of(tables.connections, is_of_account_here) && session_allowance(tables, pool, node) != 0;
 }
 
+const lookout::setback* setback_to_try(const pool_tables& tables, const lookout& seen, const pool_spec& pool,
+                                       const std::string& node) {
+  const auto* sight = row_of(seen.nodes, node);
+  const auto* setback = sight != nullptr ? row_of(sight->setbacks, pool.name) : nullptr;
+  return setback != nullptr && session_allowance(tables, pool, node) != 0 ? setback : nullptr;
+}
+
 bool is_account_at_rest(const pool_tables& tables, const pool_spec& pool) {
   return std::ranges::all_of(tables.connections, [&](const auto& each) {
     const auto& row = each.second;

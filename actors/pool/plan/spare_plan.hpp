@@ -14,6 +14,10 @@ namespace cafnode::pool {
 /// when it is the only one left.
 [[nodiscard]] bool lacks_session(const pool_tables& tables, const pool_spec& pool, const std::string& node);
 
+/// The setback of `node` in this pool, if the account has room for a spare whose login would end it; else null.
+[[nodiscard]] const lookout::setback* setback_to_try(const pool_tables& tables, const lookout& seen,
+                                                     const pool_spec& pool, const std::string& node);
+
 /// Whether every connection of the pool's account is live and reconciled, so that a spare's set-up delays none.
 [[nodiscard]] bool is_account_at_rest(const pool_tables& tables, const pool_spec& pool);
 

@@ -38,6 +38,12 @@ struct rate_demand {
   friend bool operator==(const rate_demand&, const rate_demand&) = default;
 };
 
+/// How often a node has dialed and logged in with a spare of a pool. Each time proves that a connection could, too.
+struct spare_logins {
+  std::string pool;
+  std::uint32_t count = 0;
+};
+
 enum class pool_grade : std::uint8_t { starting, healthy, degraded, down };
 enum class move_cause : std::uint8_t { first, lost, failed, drained, balance, fitness, asked, retired };
 
@@ -72,6 +78,12 @@ struct node_report {
   node_outlook outlook{};
   std::vector<rate_demand> demands{}; // those above 0
   bool is_stopping = false;           // its process is about to end, so it will not vote either
+  std::vector<spare_logins> logins{};
+
+  [[nodiscard]] std::uint32_t logins_of(std::string_view pool) const noexcept {
+    const auto found = std::ranges::find(logins, pool, &spare_logins::pool);
+    return found != logins.end() ? found->count : 0;
+  }
 
   [[nodiscard]] std::uint32_t demand_of(std::string_view account) const noexcept {
     const auto found = std::ranges::find(demands, account, &rate_demand::account);

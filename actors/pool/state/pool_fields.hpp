@@ -98,6 +98,11 @@ void fields(Archive& all, rate_demand& of) {
   all(of.account, of.permille);
 }
 
+template<class Archive>
+void fields(Archive& all, spare_logins& of) {
+  all(of.pool, of.count);
+}
+
 namespace command {
 
 template<class Archive>
@@ -109,7 +114,8 @@ template<class Archive>
 void fields(Archive& all, node_report& of) {
   std::uint32_t retired = 0;
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
-      of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands, of.is_stopping);
+      of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands, of.is_stopping,
+      of.logins);
 }
 
 template<class Archive>

@@ -1,4 +1,5 @@
 #include "actors/pool/plan/loss_bounds.hpp"
+#include "actors/pool/plan/spare_plan.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -42,38 +43,36 @@ SCENARIO("a node on which a connection has failed is the last resort") {
   CHECK(rig.seen.nodes.at("c1").setbacks.empty());
 }
 
-SCENARIO("a setback ends when the node finds the exchange again") {
+SCENARIO("a setback ends when a spare of that pool logs in on the node") {
   pool_rig rig;
   rig.spec.count = 3;
   rig.join({"a1", "b1", "c1"});
+  rig.up.at("c1").logins = {{"q", 1}};
   rig.pass(2s);
   rig.say("c1", command::connection_report{"q-3", 1, false, true, false, "it does not answer"});
   rig.pass(12s);
-  const auto reaches = std::exchange(rig.up.at("c1").reaches, {});
-  rig.pass(1s);
-  REQUIRE(rig.seen.nodes.at("c1").setbacks.contains("q"));
-  rig.up.at("c1").reaches = reaches;
-  rig.pass(1s);
-  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
+  rig.up.at("c1").logins.push_back({"another", 1});
   rig.pass(2min);
+  REQUIRE(rig.on("c1") == 0);
+  CHECK(rig.seen.nodes.at("c1").returns.losses() == 1);
+  CHECK(setback_to_try(rig.state.tables(), rig.seen, rig.spec, "c1") != nullptr);
+  rig.up.at("c1").logins.front().count = 2;
+  rig.pass(5s);
+  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
   CHECK(rig.on("c1") == 1);
 }
 
-SCENARIO("a setback ends if the probe is back as the connection leaves") {
+SCENARIO("a fault that every node meets counts against none") {
   pool_rig rig;
-  rig.spec.count = 3;
+  rig.spec.count = 1;
+  rig.starts = false;
   rig.join({"a1", "b1", "c1"});
+  rig.pass(3min, 500ms);
+  REQUIRE(rig.row("q-1").epoch > 3);
+  rig.starts = true;
   rig.pass(2s);
-  const auto reaches = std::exchange(rig.up.at("c1").reaches, {});
-  rig.say("c1", command::connection_report{"q-3", 1, false, true, false, ""});
-  for (int look = 0; look < 100 && rig.on("c1") != 0; ++look)
-    rig.pass(100ms);
-  REQUIRE(rig.on("c1") == 0);
-  CHECK(rig.state.tables().connections.at("q-3").why.ends_with("its node does not reach the exchange"));
-  REQUIRE(rig.seen.nodes.at("c1").setbacks.contains("q"));
-  rig.up.at("c1").reaches = reaches;
-  rig.pass(100ms);
-  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
+  for (const auto& [name, node] : rig.seen.nodes)
+    CHECK((node.failures == 0 && node.returns.losses() == 0 && node.calm_from < rig.now));
 }
 
 SCENARIO("a node is lost") {
