@@ -23,7 +23,7 @@ cafnode_module(gateway PRECOMPILED node
     native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
     account_reads.hpp account_views.hpp market/polled_topics.hpp
     gateway_service.hpp market/connection_registry.hpp market/connection_task.hpp market/supervised_relay.hpp
-    market/supervised_source.hpp method_access.hpp
+    market/supervised_source.hpp method_access.hpp peer_gateways.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -38,7 +38,7 @@ cafnode_module(gateway PRECOMPILED node
     market/feed_clock.cpp market/polled_topics.cpp native/rpc_responder.cpp rpc/plain_request.cpp account_reads.cpp
     market/market_clock.cpp
     account_views.cpp native/account_methods.cpp native/history_methods.cpp
-    backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
+    backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp peer_gateways.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
     gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp

@@ -233,6 +233,7 @@ void gateway::tick() {
     context.market.tick();
   }
   context.orders.tick();
+  context.peers.tick();
   context.early.refresh(context.loop.now()); // else a bot's next request would have to take all that has piled up
   context.waits.check_all();
   tick_sockets();

@@ -9,6 +9,7 @@
 #include "gateway/market/market_service.hpp"
 #include "gateway/native/rpc_responder.hpp"
 #include "gateway/order_entry.hpp"
+#include "gateway/peer_gateways.hpp"
 #include "gateway/refused_logins.hpp"
 #include "gateway/shadow/placement_table.hpp"
 #include "gateway/slot_table.hpp"
@@ -103,6 +104,7 @@ struct gateway_context {
   order_entry orders;
   wait_table waits{loop};
   status_board status;
+  peer_gateways peers{loop, inputs.other_nodes, inputs.ask_node};
   account_views accounts{*risk};
   backlog_table backlogs;
   refused_logins refused;

@@ -31,9 +31,10 @@ struct native_state {
   std::chrono::milliseconds lease_timeout{}; // zero: its orders need no lease
   std::uint64_t lease = 0;                   // 0: it has none now
   bool ends_with_socket = false;
-  bool is_early = false;        // it takes answers and events that the cluster's log does not have yet
-  bool has_had_lease = false;   // false: the node could not hold one at the login, or since
-  std::string relayed_exchange; // of another node's socket
+  bool is_early = false;           // it takes answers and events that the cluster's log does not have yet
+  bool has_had_lease = false;      // false: the node could not hold one at the login, or since
+  std::string relayed_exchange;    // of another node's socket
+  std::uint64_t gateways_told = 0; // the version of that list which the client has
   std::optional<status_reader> status{};
   std::optional<account_subscription> account{};
 };

@@ -77,6 +77,8 @@ public:
       close(close_code::elsewhere, "it does not reach the exchange either");
     if (state_->status && is_open())
       state_->status->tell(*this);
+    if (state_->status && is_open() && state_->gateways_told != context().peers.version())
+      tell_gateways();
     if (state_->account && is_open())
       push_account(*this, *state_->account);
     if (state_->lease == 0 || context().rules()->leases().contains(state_->lease))
@@ -96,6 +98,13 @@ public:
   }
 
 private:
+  void tell_gateways() {
+    state_->gateways_told = context().peers.version();
+    auto out = begin_notification("gateways");
+    context().peers.describe(out.open_object());
+    send(std::move(out.close_object().close_object()).take());
+  }
+
   void refuse_frame(int code, std::string text) {
     send(response_text("null", base::failure{native_error(code, "bad_request", std::move(text))}));
     count_fault();

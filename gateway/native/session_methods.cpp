@@ -41,7 +41,8 @@ rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& ke
       out.field("home", home);
     out.close_object();
   }
-  out.close_array().field("early", state.is_early).field("api_version", api_version);
+  context.peers.describe(out.close_array());
+  out.field("early", state.is_early).field("api_version", api_version);
   return finished(out);
 }
 
@@ -81,6 +82,7 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
   socket->log_in(key);
   socket->set_standby(asked.is_standby);
   *state = std::move(asked.wanted);
+  state->gateways_told = context.peers.version();
   const bool is_current = context.inputs.strategies->is_current();
   if (state->lease_timeout == 0ms || !is_current || asked.is_standby)
     return respond(login_result_of(context, key, *state, is_current));
