@@ -12,11 +12,6 @@ namespace {
 constexpr auto nowhere = std::string_view::npos;
 constexpr std::string_view usual_port = "7610";
 
-bool is_loopback(std::string_view host) {
-  return host == "localhost" || host == "::1" ||
-         (host.starts_with("127.") && host.find_first_not_of("0123456789.") == nowhere);
-}
-
 bool is_port(std::string_view text) {
   std::uint16_t port = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), port);
@@ -38,6 +33,11 @@ bool split_authority(node_address& into) {
 }
 
 } // namespace
+
+bool is_loopback(std::string_view host) {
+  return host == "localhost" || host == "::1" ||
+         (host.starts_with("127.") && host.find_first_not_of("0123456789.") == nowhere);
+}
 
 outcome<node_address> parse_address(std::string_view typed) {
   const auto refusal = [typed](std::string_view why) {

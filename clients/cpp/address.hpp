@@ -17,6 +17,8 @@ struct node_address {
   [[nodiscard]] std::string url() const { return (uses_tls ? "wss://" : "ws://") + authority + path; }
 };
 
+[[nodiscard]] bool is_loopback(std::string_view host);
+
 /// From HOST, HOST:PORT or a URL. Without a scheme, TLS is used off loopback.
 [[nodiscard]] outcome<node_address> parse_address(std::string_view typed);
 

@@ -215,6 +215,7 @@ task<outcome<by_name<number>>> client::account_positions(std::string pool) {
 task<outcome<json::value>> client::call(std::string method, json::object params) {
   const auto own = parts_;
   repeated_call what{std::move(method), std::move(params), own->link->options().timeout};
+  const auto waiting = own->renewer->wait();
   auto result = co_await own->link->call(what);
   if (result && what.method == "account.subscribe")
     own->link->subscribed().account = what.params;

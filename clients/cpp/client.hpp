@@ -30,7 +30,7 @@ public:
 
   /// Own orders and fills, each once and in order, and the newest market data. An error is final.
   ///
-  /// Asking for the next event renews the lease, and so does waiting for a place or an edit. Nothing does in the
+  /// Asking for the next event renews the lease, and so does waiting for any request. Nothing does in the
   /// background, so that a strategy that hangs loses its orders.
   [[nodiscard]] task<outcome<event>> next_event();
   /// The same; none if no event comes in that time.

@@ -163,6 +163,8 @@ task<void> connection::keep_pinging(std::shared_ptr<connection> self) {
     const bool is_heard =
         co_await link.changed_.until(limit, [&link] { return !link.awaits_pong_ || !link.is_open(); });
     link.round_trip_ = steady::now() - asked_at;
+    if (!link.awaits_pong_)
+      link.least_round_trip_ = std::min(link.least_round_trip_, link.round_trip_);
     // After a busy time the pong may still lie behind messages that are being read.
     const bool is_behind = steady::now() - asked_at > 2 * pong_wait && link.messages_ != messages;
     if (!is_heard && !is_behind)

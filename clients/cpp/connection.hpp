@@ -61,6 +61,12 @@ public:
   /// Of the last ping.
   [[nodiscard]] steady::duration round_trip() const noexcept { return round_trip_; }
 
+  /// None until there are enough pings that a busy moment cannot have delayed them all.
+  [[nodiscard]] std::optional<steady::duration> least_round_trip() const noexcept {
+    constexpr std::uint64_t pings_min = 3;
+    return pongs_ >= pings_min ? std::optional{least_round_trip_} : std::nullopt;
+  }
+
   void ping_soon();
 
   /// It was closed since the node has sent something that this client does not understand.
@@ -87,6 +93,7 @@ private:
   std::uint64_t messages_ = 0; // received
   std::uint64_t pongs_ = 0;
   steady::duration round_trip_ = pong_wait;
+  steady::duration least_round_trip_ = pong_wait;
   bool is_ping_due_ = false;
   bool has_opened_ = false;
   bool is_sending_ = false;

@@ -4,6 +4,15 @@
 
 namespace cafnode::strategy {
 
+namespace {
+
+stale change_of_nodes(const topic& channel) {
+  return {channel.channel, channel.exchange, channel.instrument, "not_live", "the client is changing nodes",
+          channel.period};
+}
+
+} // namespace
+
 void inbox::note_login(const welcome& result) {
   state_.homes.clear();
   for (const auto& each : result.pools)
@@ -82,6 +91,18 @@ void inbox::note_lease(std::optional<std::uint64_t> lease) {
 void inbox::mark_stale(stale why) {
   market_.put(std::move(why));
   publish();
+}
+
+void inbox::doubt_market(const topic& channel) {
+  if (channel.channel == market_channel::trades)
+    mark_stale(change_of_nodes(channel));
+  else
+    market_.doubt(channel);
+}
+
+void inbox::give_up_doubted_markets() {
+  for (const auto& channel : market_.take_doubted())
+    mark_stale(change_of_nodes(channel));
 }
 
 void inbox::doubt_unlogged() {

@@ -38,6 +38,9 @@ public:
   /// Another number than before means that the last lease has ended, also if no node could say so.
   void note_lease(std::optional<std::uint64_t> lease);
   void mark_stale(stale why);
+  /// At a change of nodes. Only trades have a gap for sure: each other channel begins with its whole state.
+  void doubt_market(const topic& channel);
+  void give_up_doubted_markets();
   void doubt_unlogged();
   void end_if_unlogged(const std::string& id);
 

@@ -46,7 +46,7 @@ void lease_renewer::begin_wait() {
 task<void> lease_renewer::renew_while_waiting(std::shared_ptr<lease_renewer> self) {
   auto& link = *self->session_;
   for (;;) {
-    co_await link.changed().within(self->pause(), [&link] { return link.failure().has_value(); });
+    co_await link.changed().within(self->pause() / 4, [&link] { return link.failure().has_value(); });
     if (self->waits_ == 0 || link.failure())
       break;
     self->renew_if_due();

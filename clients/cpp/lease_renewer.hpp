@@ -15,15 +15,17 @@ public:
   /// Waits for a renewal, whose response comes behind all that the node has sent meanwhile.
   [[nodiscard]] task<void> catch_up();
 
-  /// Between these two the strategy waits for the exchange, which may take longer than the lease.
-  void begin_wait();
-
-  void end_wait() noexcept { --waits_; }
+  /// Keeps the lease for as long as the result lives: a node or an exchange may take longer than that to answer.
+  [[nodiscard]] auto wait() {
+    begin_wait();
+    return on_exit{[this] { --waits_; }};
+  }
 
   /// Between two renewals.
   [[nodiscard]] steady::duration pause() const noexcept;
 
 private:
+  void begin_wait();
   [[nodiscard]] static task<void> renew_beside(std::shared_ptr<lease_renewer> self);
   [[nodiscard]] static task<void> renew_while_waiting(std::shared_ptr<lease_renewer> self);
 

@@ -28,6 +28,7 @@ std::vector<level> list_of(const Side& side) {
 
 event& market_buffer::fresh_slot(topic which) {
   unknown_.erase(which);
+  doubted_.erase(which);
   return unread_[std::move(which)];
 }
 
@@ -53,6 +54,7 @@ void market_buffer::put(stale news) {
   const topic which{news.channel, news.exchange, news.instrument, news.period};
   if (news.reason == "unknown_instrument")
     unknown_.insert(which);
+  doubted_.erase(which);
   unread_[which] = std::move(news);
 }
 
@@ -97,6 +99,7 @@ void market_buffer::forget(const topic& which) {
   unread_.erase(which);
   books_.erase(which);
   unknown_.erase(which);
+  doubted_.erase(which);
 }
 
 event market_buffer::take() {

@@ -6,6 +6,7 @@
 #include <limits>
 #include <set>
 #include <tuple>
+#include <utility>
 
 namespace cafnode::strategy {
 
@@ -38,6 +39,11 @@ public:
   void put(const book& change, bool is_snapshot);
   void forget(const topic& which);
 
+  /// The doubt lasts until the next news of that channel.
+  void doubt(const topic& channel) { doubted_.insert(channel); }
+
+  [[nodiscard]] std::set<topic> take_doubted() { return std::exchange(doubted_, {}); }
+
   [[nodiscard]] bool empty() const noexcept { return unread_.empty(); }
 
   /// What has waited longest. It must not be empty.
@@ -59,6 +65,7 @@ private:
   recent_map<std::variant<topic, std::string, std::monostate>, event> unread_{std::numeric_limits<std::size_t>::max()};
   std::map<topic, levels> books_;
   std::set<topic> unknown_;
+  std::set<topic> doubted_;
 };
 
 } // namespace cafnode::strategy

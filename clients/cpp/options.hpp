@@ -11,7 +11,7 @@
 namespace cafnode::strategy {
 
 struct client_options {
-  /// Tried in turn: HOST, HOST:PORT or a URL. Without a scheme, TLS is used off loopback.
+  /// HOST, HOST:PORT or a URL. Without a scheme, TLS is used off loopback. One must answer, and tells of the others.
   std::vector<std::string> nodes{};
   std::string key{};
   std::string secret{};

@@ -118,11 +118,8 @@ task<outcome<order>> order_calls::edit(std::string id, std::optional<number> pri
 
 task<outcome<order>> order_calls::change(repeated_call& what, const std::string& id, bool is_first) {
   const auto listed = changes_.insert(changes_.end(), &what);
-  renewer_.begin_wait();
-  const on_exit ended{[this, listed] {
-    changes_.erase(listed);
-    renewer_.end_wait();
-  }};
+  const auto waiting = renewer_.wait();
+  const on_exit ended{[this, listed] { changes_.erase(listed); }};
   const auto result = co_await session_.call(what);
   auto response = order_in(result, id);
   if (!response || !response.value()) {
@@ -147,6 +144,7 @@ task<outcome<order>> order_calls::change(repeated_call& what, const std::string&
 task<outcome<std::optional<order>>> order_calls::cancel(std::string id) {
   auto what = call_of("order.cancel", params_about(id));
   supersede("", {{"id", id}});
+  const auto waiting = renewer_.wait();
   const auto result = co_await session_.call(what);
   auto response = order_in(result, id);
   if (response && response.value() && session_.events().state().orders.open().contains(id) && session_.login().ready)
@@ -161,6 +159,7 @@ task<outcome<std::uint64_t>> order_calls::cancel_all(std::string instrument, std
   if (stops == protective_stops::cancel)
     filter["protective"] = true;
   auto what = call_of("order.cancel_all", std::move(filter));
+  const auto waiting = renewer_.wait();
   const auto result = co_await session_.call(what);
   const auto report = read_result(result, [](const json::value& said) {
     return std::tuple{read_field<std::uint64_t>(said, "matched"), read_field<std::uint64_t>(said, "left"),

@@ -10,6 +10,12 @@ struct pool_entry {
   std::string home;
 };
 
+/// Where another node serves this API.
+struct gateway_entry {
+  std::string node;
+  std::string url;
+};
+
 /// The result of a login.
 struct welcome {
   std::string node;
@@ -19,6 +25,7 @@ struct welcome {
   std::optional<std::uint64_t> lease;
   bool early = false;
   std::vector<pool_entry> pools;
+  std::optional<std::vector<gateway_entry>> gateways;
 };
 
 struct position_row {
@@ -32,9 +39,13 @@ void each_field(pool_entry& of, auto field) {
   field("name", of.name), field("home", of.home);
 }
 
+void each_field(gateway_entry& of, auto field) {
+  field("node", of.node), field("url", of.url);
+}
+
 void each_field(welcome& of, auto field) {
   field("node", of.node), field("may_trade", of.may_trade), field("ready", of.ready), field("lease_ms", of.lease_ms);
-  field("lease", of.lease), field("early", of.early), field("pools", of.pools);
+  field("lease", of.lease), field("early", of.early), field("pools", of.pools), field("gateways", of.gateways);
 }
 
 void each_field(position_row& of, auto field) {

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::chrono::milliseconds response_grace{500}; // a node answers by timeout_ms; this is for the way back
 constexpr std::chrono::seconds move_wait{3};             // for the responses to new orders; the budget may take 2 s
+constexpr std::chrono::seconds market_grace{2};          // for the next node to go on with a channel
 constexpr std::chrono::seconds timeout_max{60};
 
 void tell_former_nodes(const std::shared_ptr<standby>& teller, const welcome& login, const node_list& nodes) {
@@ -72,19 +73,15 @@ task<outcome<done>> session::start() {
   const bool is_found = co_await find_node(false);
   if (!is_found)
     fail({error_kind::login_failed, "not_live", "no node can be reached: " + faults_});
-  co_await go_home();
+  co_await shorten_the_way();
   is_through = true;
   if (failure_)
     co_return base::failure{*failure_};
   start_task(executor_, keep_connected(shared_from_this()));
-  if (login_.may_trade && nodes_.size() > 1) {
-    standby_ = std::make_shared<standby>(
-        executor_, options_,
-        standby::owner{[this] { return nodes_.others_than(login_.node); },
-                       [this](std::size_t index) { return dial(index); },
-                       [this](std::size_t index, const welcome& as) { nodes_.note_login(index, as, steady::now()); }});
-    standby_->start();
-  }
+  standby_ = std::make_shared<standby>(executor_, options_,
+                                       standby::owner{nodes_, [this] { return nodes_.others_than(login_.node); },
+                                                      [this](std::size_t index) { return dial(index); }});
+  standby_->start();
   co_return done{};
 }
 
@@ -134,7 +131,8 @@ task<void> session::stop() {
 }
 
 task<void> session::log_out_beside(std::shared_ptr<session> self, std::size_t index) {
-  const bool is_confirmed = co_await log_out_at(self->nodes_.address(index), self->tls_, self->options_);
+  const auto address = self->nodes_.address(index);
+  const bool is_confirmed = co_await log_out_at(address, self->tls_, self->options_);
   self->has_lost_holder_ |= !is_confirmed;
   --self->logouts_;
   self->changed_.notify_all();
@@ -147,9 +145,11 @@ task<bool> session::cancel_own_orders(bool is_node_lost) {
     if (!each.protective && placed_.find(id) != nullptr)
       own.push_back(each);
   bool is_done = false;
-  for (std::size_t turn = 0; turn < nodes_.size() && !own.empty() && !is_done; ++turn) {
-    const auto index = (login_index_ + turn + (is_node_lost ? 1 : 0)) % nodes_.size();
-    is_done = co_await log_out_at(nodes_.address(index), tls_, options_, own);
+  auto order = nodes_.in_turn();
+  std::ranges::stable_partition(order, [&](std::size_t index) { return (index == login_index_) != is_node_lost; });
+  for (std::size_t turn = 0; turn < order.size() && !own.empty() && !is_done; ++turn) {
+    const auto address = nodes_.address(order[turn]);
+    is_done = co_await log_out_at(address, tls_, options_, own);
   }
   co_return is_done;
 }
@@ -182,8 +182,8 @@ task<outcome<json::value>> session::call(repeated_call& what) {
       what.params["first"] = true;
     if (!tries.take(result.fault()))
       break;
-    if (result.fault().kind == error_kind::refused && result.fault().reason == "not_master" && nodes_.size() > 1 &&
-        at == connection_)
+    if (result.fault().kind == error_kind::refused && result.fault().reason == "not_master" &&
+        nodes_.in_turn().size() > 1 && at == connection_)
       login_.ready = false;
     co_await at->wait_closed(retry_pause);
   }
@@ -225,7 +225,7 @@ task<void> session::keep_connected(std::shared_ptr<session> self) {
     }
     if (!self->login_.ready) // it stays in use for cancels until another node is ready
       co_await self->find_node(true);
-    co_await self->go_home();
+    co_await self->shorten_the_way();
   }
 }
 
@@ -234,12 +234,13 @@ task<void> session::replace_connection() {
     co_return fail({error_kind::refused, "other", connection_->close_reason()});
   warn("leaving " + login_.node + ": " + connection_->close_reason());
   inbox_.doubt_unlogged();
-  mark_markets_stale();
-  nodes_.pass_over_first();
+  nodes_.note_failure(login_index_, steady::now());
+  doubt_markets();
   if (auto second = standby_ ? standby_->take() : std::nullopt) {
     co_await go_on_with(std::move(*second));
     co_return;
   }
+  inbox_.give_up_doubted_markets();
   while (!failure_) {
     const bool is_found = co_await find_node(false);
     if (is_found)
@@ -269,14 +270,18 @@ task<void> session::go_on_with(standby::login second) {
 
 session::link session::dial(std::size_t index) {
   return std::make_shared<connection>(
-      executor_, nodes_.address(index), tls_,
-      [this](std::string_view method, const json::value& params) { inbox_.notify(method, params); });
+      executor_, nodes_.address(index), tls_, [this, index](std::string_view method, const json::value& params) {
+        if (method == "gateways")
+          nodes_.learn(read_field<std::vector<gateway_entry>>(params, "gateways"), index);
+        else
+          inbox_.notify(method, params);
+      });
 }
 
 void session::use(std::size_t index, link at, const welcome& as) {
   if (connection_)
     nodes_.note_login(login_index_, login_, steady::now());
-  nodes_.put_first(login_index_ = index);
+  login_index_ = index;
   login_ = as;
   connection_ = std::move(at);
   tell_former_nodes(standby_, login_, nodes_);
@@ -287,11 +292,15 @@ void session::use(std::size_t index, link at, const welcome& as) {
 task<bool> session::find_node(bool only_if_ready) {
   faults_.clear();
   std::optional<std::size_t> fallback;
-  const auto order = nodes_.in_turn();
-  for (std::size_t turn = 0; turn < order.size() + (fallback && !only_if_ready ? 1 : 0) && !failure_; ++turn) {
-    const auto index = turn < order.size() ? order[turn] : *fallback;
-    const bool needs_ready = only_if_ready || (turn < order.size() && order.size() > 1);
-    const auto entered = co_await enter(index, needs_ready);
+  std::set<std::size_t> tried;
+  for (bool is_last = false; !is_last && !failure_;) {
+    auto untried = nodes_.in_turn(); // a login may tell of more addresses
+    std::erase_if(untried, [&tried](std::size_t index) { return tried.contains(index); });
+    is_last = untried.empty();
+    if (is_last && (only_if_ready || !fallback))
+      break;
+    const auto index = is_last ? *fallback : *tried.insert(untried.front()).first;
+    const auto entered = co_await enter(index, !is_last);
     if (!entered)
       faults_ += (faults_.empty() ? "" : "; ") + nodes_.address(index).url() + ": " + entered.fault().text;
     else if (entered.value())
@@ -302,22 +311,26 @@ task<bool> session::find_node(bool only_if_ready) {
   co_return false;
 }
 
-/// Moves to the node that sends the orders of the key's first pool, if that has a home.
-task<void> session::go_home() {
-  if (failure_ || !login_.early || !login_.ready || login_.pools.empty())
+/// Moves to the node that sends the orders of the key's first pool. Without such a home, to the quickest.
+task<void> session::shorten_the_way() {
+  if (failure_ || !login_.ready || !connection_)
     co_return;
-  const auto pool = login_.pools.front().name;
+  const auto pool = login_.early && !login_.pools.empty() ? login_.pools.front().name : std::string{};
   const auto known = inbox_.state().homes.find(pool);
-  const auto home = known != inbox_.state().homes.end() ? known->second : "";
-  if (home.empty() || home == login_.node || !nodes_.may_seek(home, steady::now()))
+  auto better = known != inbox_.state().homes.end() ? known->second : "";
+  if (const auto trip = connection_->least_round_trip()) {
+    nodes_.note_trip(login_index_, *trip, steady::now());
+    better = better.empty() ? nodes_.quicker_than(*trip) : better;
+  }
+  if (better.empty() || better == login_.node || !nodes_.may_seek(better, steady::now()))
     co_return;
-  for (const auto index : nodes_.candidates_for(home)) {
-    const auto entered = co_await enter(index, true, home);
+  for (const auto index : nodes_.candidates_for(better)) {
+    const auto entered = co_await enter(index, true, better);
     if (failure_ || (entered && entered.value()))
       co_return;
   }
-  if (nodes_.note_missed(home, steady::now()))
-    warn("orders take a detour: the home of " + pool + " is " + home +
+  if (nodes_.note_missed(better, steady::now()))
+    warn("orders take a detour: the home of " + pool + " is " + better +
          ", which is at none of the addresses that answer");
 }
 
@@ -328,14 +341,16 @@ task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::s
     if (at != connection_)
       at->close("the client has not stayed");
   }};
-  const auto given_up = [this, &at](const error& why) {
-    if (!is_inconclusive(why) || at->was_unreadable())
+  const auto given_up = [this, index, &at](const error& why) {
+    if ((!is_inconclusive(why) || at->was_unreadable()) && !nodes_.is_hearsay(index))
       fail(why);
     return base::failure{why};
   };
   const auto login = co_await log_in(*at, options_);
-  if (!login)
+  if (!login) {
+    nodes_.note_failure(index, steady::now());
     co_return given_up(login.fault());
+  }
   nodes_.note_login(index, login.value(), steady::now());
   if ((only_if_ready && !login.value().ready) || (!only_at.empty() && only_at != login.value().node))
     co_return false;
@@ -358,7 +373,7 @@ task<void> session::leave() {
   if (failure_) // `stop` needs it for the logout
     co_return;
   former->close("the client is changing nodes");
-  mark_markets_stale();
+  doubt_markets();
 }
 
 task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
@@ -404,10 +419,16 @@ task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
   co_return done{};
 }
 
-void session::mark_markets_stale() {
-  for (const auto& [which, params] : subscribed_.markets)
-    inbox_.mark_stale(
-        {which.channel, which.exchange, which.instrument, "not_live", "the client is changing nodes", which.period});
+void session::doubt_markets() {
+  for (const auto& [channel, params] : subscribed_.markets)
+    inbox_.doubt_market(channel);
+  start_task(executor_, give_up_markets_later(shared_from_this()));
+}
+
+task<void> session::give_up_markets_later(std::shared_ptr<session> self) {
+  const bool has_failed = co_await self->changed_.within(market_grace, [&self] { return self->failure_.has_value(); });
+  if (!has_failed)
+    self->inbox_.give_up_doubted_markets();
 }
 
 void session::warn(const std::string& text) const {

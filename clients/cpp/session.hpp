@@ -20,7 +20,7 @@ struct subscriptions {
   std::optional<json::object> account;
 };
 
-/// Keeps a login at one of several nodes, goes to the pool's home, and repeats requests at the next node.
+/// Keeps a login at one of several nodes, goes to the home or the quickest, and repeats requests at the next node.
 class session : public std::enable_shared_from_this<session> {
 public:
   static constexpr std::chrono::milliseconds retry_pause{250}; // between two tries, and two rounds over the nodes
@@ -65,7 +65,7 @@ private:
   [[nodiscard]] static task<void> keep_connected(std::shared_ptr<session> self);
   [[nodiscard]] task<void> replace_connection();
   [[nodiscard]] task<bool> find_node(bool only_if_ready);
-  [[nodiscard]] task<void> go_home();
+  [[nodiscard]] task<void> shorten_the_way();
   /// True: it is the connection now. False: that node is not ready, or has another name.
   [[nodiscard]] task<outcome<bool>> enter(std::size_t index, bool only_if_ready, std::string only_at = {});
   [[nodiscard]] link dial(std::size_t index);
@@ -75,7 +75,8 @@ private:
   [[nodiscard]] task<outcome<done>> subscribe(connection& at, const welcome& as);
   [[nodiscard]] static task<void> log_out_beside(std::shared_ptr<session> self, std::size_t index);
   [[nodiscard]] task<bool> cancel_own_orders(bool is_node_lost);
-  void mark_markets_stale();
+  void doubt_markets();
+  [[nodiscard]] static task<void> give_up_markets_later(std::shared_ptr<session> self);
   void warn(const std::string& text) const;
 
   boost::asio::any_io_executor executor_;
@@ -90,7 +91,7 @@ private:
   std::size_t login_index_ = 0;
   link connection_;
   link candidate_;                   // that is being entered
-  std::shared_ptr<standby> standby_; // null: it keeps no second login
+  std::shared_ptr<standby> standby_; // null before the first login
   std::string faults_;               // of the last round over the nodes
   std::optional<error> failure_;
   std::size_t first_tries_ = 0;                       // of new orders, without a response

@@ -28,31 +28,52 @@ bool standby::is_of_use(std::size_t index) const {
 
 task<void> standby::keep(std::shared_ptr<standby> self) {
   for (steady::duration pause = look_pause; !self->is_stopped_;) {
-    auto& login = self->login_;
-    if (login && !(login->link->is_open() && self->is_of_use(login->index)))
-      std::exchange(login, std::nullopt)->link->close("the client has not stayed");
-    if (!login)
-      co_await self->find_node();
-    pause = login ? steady::duration{look_pause} : std::min<steady::duration>(2 * pause, pause_max);
+    self->review_login();
+    const auto indexes = self->owner_.other_nodes();
+    for (const auto index : indexes)
+      if (self->is_of_use(index) && (!self->login_ || self->owner_.nodes.is_visit_due(index, steady::now())))
+        co_await self->visit(index);
+    pause = self->login_ || indexes.empty() ? steady::duration{look_pause}
+                                            : std::min<steady::duration>(2 * pause, pause_max);
     co_await self->stopped_.within(pause, [&self] { return self->is_stopped_; });
   }
 }
 
-task<void> standby::find_node() {
-  const auto indexes = owner_.other_nodes();
-  for (const auto index : indexes) {
-    const auto at = *dialed_.insert(owner_.dial(index)).first;
-    const auto result = co_await log_in(*at, options_, true);
+void standby::review_login() {
+  if (!login_)
+    return;
+  if (!login_->link->is_open())
+    owner_.nodes.note_failure(login_->index, steady::now());
+  else if (const auto trip = login_->link->least_round_trip())
+    owner_.nodes.note_trip(login_->index, *trip, steady::now());
+  if (!login_->link->is_open() || !is_of_use(login_->index))
+    std::exchange(login_, std::nullopt)->link->close("the client has not stayed");
+}
+
+task<void> standby::visit(std::size_t index) {
+  const auto at = *dialed_.insert(owner_.dial(index)).first;
+  const on_exit closing{[this, &at] {
     dialed_.erase(at);
-    if (result && !is_stopped_)
-      owner_.note_login(index, result.value());
-    if (result && result.value().ready && is_of_use(index))
-      login_ = login{index, at, result.value()};
-    else
+    if (!login_ || login_->link != at)
       at->close("the client has not stayed");
-    if (login_ || is_stopped_)
-      break;
-  }
+  }};
+  static_cast<void>(co_await at->open()); // the handshake is no part of the round trip
+  const auto asked_at = steady::now();
+  const auto result = co_await log_in(*at, options_, true);
+  const auto now = steady::now();
+  if (is_stopped_)
+    co_return;
+  if (result)
+    owner_.nodes.note_login(index, result.value(), now);
+  if (!result || !result.value().ready)
+    co_return owner_.nodes.note_failure(index, now);
+  const auto trip = now - asked_at;
+  owner_.nodes.note_trip(index, trip, now);
+  if (!is_of_use(index) ||
+      (login_ && !node_list::is_clearly_quicker(trip, login_->link->least_round_trip().value_or(login_->trip))))
+    co_return;
+  if (const auto former = std::exchange(login_, login{index, at, result.value(), trip}))
+    former->link->close("the client has not stayed");
 }
 
 void standby::tell_of_move(std::size_t index, steady::time_point counts_until) {

@@ -7,7 +7,8 @@
 
 namespace cafnode::strategy {
 
-/// A second login, at another node, with which the client goes on at once when it loses its node.
+/// A second login, at another node, with which the client goes on at once when it loses its node. It also visits the
+/// remaining nodes, to find the quickest.
 class standby : public std::enable_shared_from_this<standby> {
 public:
   static constexpr std::chrono::milliseconds look_pause{250};
@@ -20,13 +21,14 @@ public:
     std::size_t index = 0; // of its address
     std::shared_ptr<connection> link{};
     welcome result{};
+    steady::duration trip{}; // at most; the time that the login took
   };
 
-  /// What it needs of its session. None of it is called after `stop`.
+  /// What it needs of its session. None of it is used after `stop`.
   struct owner {
+    node_list& nodes;
     std::function<node_list::indexes()> other_nodes;
     std::function<std::shared_ptr<connection>(std::size_t index)> dial;
-    std::function<void(std::size_t index, const welcome&)> note_login;
   };
 
   standby(boost::asio::any_io_executor executor, client_options options, owner of)
@@ -48,7 +50,9 @@ public:
 
 private:
   [[nodiscard]] static task<void> keep(std::shared_ptr<standby> self);
-  [[nodiscard]] task<void> find_node();
+  void review_login();
+  /// Stays if that node is the best second one.
+  [[nodiscard]] task<void> visit(std::size_t index);
   [[nodiscard]] static task<void> tell(std::shared_ptr<standby> self, std::size_t index, steady::time_point until);
   [[nodiscard]] bool is_of_use(std::size_t index) const;
   [[nodiscard]] static task<void> watch(std::shared_ptr<standby> self, std::shared_ptr<connection> at);

@@ -62,6 +62,8 @@ cafnode_script_test(direct_pool ${CAFNODE_CLIENT_PYTHON}
     exits_wait_for_the_rate_where_other_orders_are_refused)
 cafnode_script_test(rights ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(chain ${CAFNODE_CLIENT_PYTHON})
+cafnode_script_test(strategy_ways ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED a_node_that_comes_later_is_learned a_home_returns_after_a_failed_dial)
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop

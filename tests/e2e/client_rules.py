@@ -442,6 +442,7 @@ class NodeOfTwo:
 
     def __init__(self, name):
         self.name, self.methods, self.sockets, self.refuses_standby = name, [], [], False
+        self.gateways, self.knows_key = [], True
 
     async def serve(self, socket, *_):
         self.sockets.append(socket)
@@ -451,12 +452,15 @@ class NodeOfTwo:
                 method, params = request["method"], request["params"]
                 self.methods.append("standby" if params.get("standby") else method)
                 results = {"login": {"node": self.name, "may_trade": True, "ready": True, "early": True, "pools": [],
-                                     "lease_ms": 60_000, "lease": None if params.get("standby") else 1},
+                                     "lease_ms": 60_000, "lease": None if params.get("standby") else 1,
+                                     "gateways": self.gateways},
                            "orders.subscribe": {"stream": "1", "seq": 0, "resumed": True}, "lease.renew": {"lease": 1},
                            "order.place": {"order": order(params.get("id")), "epoch": 1, "record": 1}}
                 refusal = {"code": 1, "message": "too many requests", "data": {"reason": "too_many_requests"}}
                 is_refused = self.refuses_standby and params.get("standby")
                 answer = {"error": refusal} if is_refused else {"result": results.get(method, {})}
+                if not self.knows_key:
+                    answer = {"error": {"code": 3, "message": "no such key", "data": {"reason": "wrong_credentials"}}}
                 await socket.send(json.dumps({"id": request["id"], **answer}))
 
     async def hears(self, method):
@@ -492,6 +496,41 @@ class SecondLogin(unittest.IsolatedAsyncioTestCase):
         await self.first.sockets[0].close()
         await client.place("X", "buy", 10, 1)
         self.assertLess(self.second.methods.index("login"), self.second.methods.index("order.place"))
+
+
+class ToldAddresses(unittest.IsolatedAsyncioTestCase):
+    async def serve(self, name):
+        asyncio.get_running_loop().set_debug(False)
+        node = NodeOfTwo(name)
+        node.server = await self.enterAsyncContext(websockets.serve(node.serve, "127.0.0.1", 0, close_timeout=0.1))
+        node.port = next(iter(node.server.sockets)).getsockname()[1]
+        node.url = f"ws://127.0.0.1:{node.port}/v1"
+        return node
+
+    async def test_a_stranger_at_a_told_address_does_not_end_the_client(self):
+        own, stranger = await self.serve("own"), await self.serve("stranger")
+        own.gateways, stranger.knows_key = [{"node": "other", "url": stranger.url}], False
+        client = await self.enterAsyncContext(Client(own.url, "k", "s"))
+        own.server.server.close()
+        await own.sockets[0].close()
+        await stranger.hears("login")
+        await self.enterAsyncContext(websockets.serve(own.serve, "127.0.0.1", own.port, close_timeout=0.1))
+        await client.place("X", "buy", 10, 1)
+
+    async def test_no_login_is_sent_without_tls_beyond_loopback(self):
+        own, exposed, other = [await self.serve(name) for name in ("own", "exposed", "other")]
+        own.gateways = [{"node": "exposed", "url": f"ws://0.0.0.0:{exposed.port}/v1"}, {"node": "x", "url": "no url"},
+                        {"node": "other", "url": other.url}]
+        await self.enterAsyncContext(Client(own.url, "k", "s"))
+        await other.hears("standby")
+        self.assertEqual(exposed.sockets, [])
+
+    async def test_a_node_is_dialed_only_where_the_user_says(self):
+        own, tunnel, direct, last = [await self.serve(name) for name in ("own", "second", "second", "last")]
+        own.gateways = [{"node": "second", "url": direct.url}, {"node": "last", "url": last.url}]
+        await self.enterAsyncContext(Client([own.url, tunnel.url], "k", "s"))
+        await last.hears("standby")
+        self.assertEqual((tunnel.methods, direct.methods), (["standby"], []))
 
 
 if __name__ == "__main__":

@@ -12,6 +12,7 @@ import strategy_api
 import strategy_failover
 import strategy_status
 import strategy_stops
+import strategy_ways
 from gateway_rig import check_async, eventually, trading_nodes
 from real_processes import expect
 
@@ -53,7 +54,8 @@ async def the_example_names_what_is_wrong_and_cancels_when_it_is_stopped(binarie
 
 if __name__ == "__main__":
     cafnode.Client = cpp_adapter.Client
-    check_async("cpp_client", [*scenarios_in(strategy_api, strategy_status, strategy_failover, direct_pool),
+    check_async("cpp_client", [*scenarios_in(strategy_api, strategy_status, strategy_failover, strategy_ways,
+                                             direct_pool),
                                *strategy_stops.OF_CLIENTS,
                                the_example_quotes_through_the_loss_of_a_region,
                                the_example_names_what_is_wrong_and_cancels_when_it_is_stopped])

@@ -55,12 +55,14 @@ class Client:
     """A strategy's connection to a cluster. Use it in `async with`; leaving the block cancels its orders, but for
     protective stops.
 
-    `nodes` are tried in turn, and the client moves on when one fails. `lease` is how many seconds the strategy may be
-    silent before its orders are cancelled. `timeout` bounds each request with its repetitions. `ca_file` is needed
-    where the nodes' certificate is not from an authority that the system trusts.
+    One of `nodes` must answer at the start. It tells of the others, and the client moves on when its node fails.
+    `lease` is how many seconds the strategy may be silent before its orders are cancelled. `timeout` bounds each
+    request with its repetitions. `ca_file` is needed where the nodes' certificate is not from an authority that the
+    system trusts.
 
-    The client goes to the home of its key's first pool if that is among `nodes`, and takes what the exchange says
-    before the cluster's log has it. With `early=False` it does neither, and all that it is told is in the log.
+    The client goes to the home of its key's first pool, and takes what the exchange says before the cluster's log has
+    it. With `early=False` it does neither, and all that it is told is in the log. Without a home it goes to the
+    quickest node.
     """
 
     def __init__(self, nodes: str | Sequence[str], key: str, secret: str, *, lease: float | None = None,
@@ -79,6 +81,8 @@ class Client:
         self._timeout = timeout
         self._renewals: set[asyncio.Task[None]] = set()  # under way; each ends by its timeout
         self._renewed_at = 0.0
+        self._waits = 0  # requests of the strategy that are under way
+        self._wait_timer: asyncio.TimerHandle | None = None
         self._requests: dict[object, tuple[str, Fields]] = {}  # placements and edits that may still be repeated
         self._new_ids: collections.OrderedDict[str, None] = collections.OrderedDict()  # that were sent as `first`
 
@@ -147,7 +151,7 @@ class Client:
     async def events(self) -> AsyncIterator[Event]:
         """Own orders and fills, each once and in order, and the newest market data.
 
-        Asking for the next event renews the lease, and so does waiting for a place or an edit. Nothing does in the
+        Asking for the next event renews the lease, and so does waiting for any request. Nothing does in the
         background, so that a strategy that hangs loses its orders.
         """
         inbox = self._session.inbox
@@ -240,7 +244,7 @@ class Client:
     async def cancel(self, id: str) -> Order | None:
         """For good. If the order says `cancelling`, the node keeps trying."""
         self._supersede(lambda _, earlier: earlier["id"] == id)
-        with self._watching(id) as watch:
+        with self._waiting(), self._watching(id) as watch:
             result = await self.call("order.cancel", id=id, pool=self._pool_of(id), timeout_ms=0)
             order = read(Order, result["order"]) if result["order"] else None
             if order and id in self.orders and self._session.welcome["ready"]:
@@ -375,14 +379,14 @@ class Client:
 
     async def call(self, method: str, **params: Any) -> Fields:
         """Any method of the API, repeated at the next node if this one fails."""
-        return await self._session.call(method, given(**params), self._timeout)
+        with self._waiting():
+            return await self._session.call(method, given(**params), self._timeout)
 
     async def _change(self, method: str, params: Fields) -> Order:
         request = object()
         self._requests[request] = method, params
-        renewals = asyncio.create_task(self._renew_while_waiting())
         try:
-            with self._watching(params["id"]) as watch:
+            with self._waiting(), self._watching(params["id"]) as watch:
                 result = await self._session.call(method, params | {"timeout_ms": 0}, self._timeout,
                                                   lambda: request in self._requests)
                 if result["order"] is None:
@@ -397,7 +401,6 @@ class Client:
                 why.id = params["id"]
             raise
         finally:
-            renewals.cancel()
             self._requests.pop(request, None)
 
     def _pool_of(self, id: str) -> str | None:
@@ -444,11 +447,25 @@ class Client:
         self._renew_if_due()
         await asyncio.wait(self._renewals - earlier, timeout=CATCH_UP_SECONDS)
 
-    async def _renew_while_waiting(self) -> None:
-        """An exchange may take longer than the lease to answer. The request's timeout bounds this."""
-        while True:
-            await asyncio.sleep(self._renewal_pause())
+    @contextlib.contextmanager
+    def _waiting(self) -> Iterator[None]:
+        """A node or an exchange may take longer than the lease to answer. The request's timeout bounds this."""
+        self._waits += 1
+        if self._wait_timer is None:
+            self._look_at_waits_soon()
+        try:
+            yield
+        finally:
+            self._waits -= 1
+
+    def _look_at_waits_soon(self) -> None:
+        self._wait_timer = asyncio.get_running_loop().call_later(self._renewal_pause() / 4, self._renew_if_waiting)
+
+    def _renew_if_waiting(self) -> None:
+        self._wait_timer = None
+        if self._waits and not self._session.failure:
             self._renew_if_due()
+            self._look_at_waits_soon()
 
     async def _renew(self, seconds: float) -> None:
         self._session.inbox.note_lease((await self._session.call("lease.renew", {}, seconds))["lease"])

@@ -21,6 +21,7 @@ from .patience import patience
 OPEN_SECONDS = 2.0
 PING_SECONDS = 0.5
 PONG_SECONDS = 1.0  # a frozen node is left well within the usual lease of 5 s
+TRIP_PINGS = 3
 CLOSE_SECONDS = 0.1
 MESSAGE_BYTES_MAX = 64 << 20  # a list of instruments has megabytes
 REQUEST_BYTES_MAX = 64 << 10  # a node closes the socket on a longer one
@@ -55,6 +56,7 @@ class Connection:
         self._messages = 0  # received
         self._pongs = 0
         self.round_trip = PONG_SECONDS  # of the last ping
+        self._least_round_trip = PONG_SECONDS
         self._is_ping_due = asyncio.Event()
         self._is_silent = False
         self._pinger = asyncio.create_task(self._ping())
@@ -82,6 +84,11 @@ class Connection:
     @property
     def signs_of_life(self) -> int:
         return self._messages + self._pongs
+
+    @property
+    def least_round_trip(self) -> float | None:
+        """None until there are enough pings that a busy moment cannot have delayed them all."""
+        return self._least_round_trip if self._pongs >= TRIP_PINGS else None
 
     def ping_soon(self) -> None:
         self._is_ping_due.set()
@@ -137,6 +144,7 @@ class Connection:
                 async with patience(PONG_SECONDS):
                     await (await self._socket.ping())
                 self.round_trip, self._pongs = time.monotonic() - asked_at, self._pongs + 1
+                self._least_round_trip = min(self._least_round_trip, self.round_trip)
                 self._is_ping_due.clear()
             except ConnectionClosed:
                 return

@@ -4,7 +4,7 @@ import collections
 import contextlib
 import dataclasses
 from decimal import Decimal
-from typing import Any, Iterator
+from typing import Any, Iterable, Iterator
 
 from .merger import REMEMBERED, Merger, Version, substance
 from .order_watch import OrderWatch
@@ -61,6 +61,7 @@ class Inbox:
         self.arrived = asyncio.Event()
         self.sees_all_keys = False
         self.unknown_topics: set[Topic] = set()  # a node has said that the exchange lacks them
+        self._doubted: set[Topic] = set()  # the next node has not yet gone on with them
         self._watches: set[OrderWatch] = set()
         # By ID: the latest state of an order, and the sum of its fills that were shown.
         self._recent: collections.OrderedDict[str, tuple[Order | None, Decimal]] = collections.OrderedDict()
@@ -167,8 +168,24 @@ class Inbox:
             self._add(LeaseEnded())
         self._lease = lease
 
+    def doubt_markets(self, topics: Iterable[Topic]) -> None:
+        """At a change of nodes. Only trades have a gap for sure: each other channel begins with its whole state."""
+        for topic in topics:
+            if topic[0] == "trades":
+                self._mark_changing(topic)
+            else:
+                self._doubted.add(topic)
+
+    def give_up_doubted_markets(self) -> None:
+        for topic in sorted(self._doubted, key=str):
+            self._mark_changing(topic)
+
+    def _mark_changing(self, topic: Topic) -> None:
+        self.mark_stale(Stale(*topic[:3], "not_live", "the client is changing nodes", topic[3]))
+
     def mark_stale(self, stale: Stale) -> None:
         topic = stale.channel, stale.exchange, stale.instrument, stale.period
+        self._doubted.discard(topic)
         self._market[topic] = stale
         if stale.reason == "unknown_instrument":
             self.unknown_topics.add(topic)
@@ -177,6 +194,7 @@ class Inbox:
     def forget(self, topic: Topic) -> None:
         self._market.pop(topic, None)
         self._books.pop(topic, None)
+        self._doubted.discard(topic)
         self.unknown_topics.discard(topic)
 
     def named(self, fill: Fill) -> Fill:
@@ -249,6 +267,7 @@ class Inbox:
 
     def _take_market(self, topic: Topic, params: Fields) -> None:
         self.unknown_topics.discard(topic)
+        self._doubted.discard(topic)
         if topic[0] == "ticker":
             self._market[topic] = read(Ticker, params)
         elif topic[0] == "book":

@@ -10,9 +10,10 @@ import ssl
 import time
 from typing import Callable, Sequence
 
-from .connection import Connection, Fields, url_of
+from .connection import Connection, Fields
 from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
+from .node_list import NodeList
 from .patience import patience
 from .records import Order, Stale
 from .standby import Login, Standby
@@ -21,7 +22,7 @@ API_VERSION = 2
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
 MOVE_WAIT_SECONDS = 3.0  # for the responses to new orders, before a change of nodes; the budget may take 2 s
-HOME_PAUSE_SECONDS = 5.0  # between two tries to reach the same home
+MARKET_GRACE_SECONDS = 2.0  # for the next node to go on with a channel
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
 LAST_CANCEL_SECONDS = 2  # at each node, where a logout is not enough
 PLACED_KEPT = 100_000
@@ -46,9 +47,7 @@ class Session:
         self.welcome: Fields = {}  # the result of the last login
         self._url = ""  # at which that was
         self.failure: Error | None = None
-        self._urls = [url_of(each) for each in nodes]
-        self._names: dict[str, str] = {}  # of the nodes, by their addresses
-        self._sought: tuple[str | None, float] = None, 0.0  # a home, and when
+        self._nodes = NodeList(nodes)
         self._secret, self._login, self._tls = secret, login, tls
         self._connection: Connection | None = None
         self._settled = asyncio.Event()  # there is a connection, or a failure
@@ -56,20 +55,18 @@ class Session:
         self._try_has_ended = asyncio.Event()
         self._stays = asyncio.Event()  # clear during a change of nodes
         self._stays.set()
-        self._holders: dict[str, float] = {}  # by address: until when that node may count the lease down
         self._placed: collections.OrderedDict[str, None] = collections.OrderedDict()  # the latest IDs
         self._keeper: asyncio.Task[None] | None = None
-        self._standby = Standby(self._log_in_as_standby, self._other_urls)
+        self._standby = Standby(self._nodes, self._log_in_as_standby, self._other_urls)
 
     async def start(self) -> None:
         connection, faults = await self._find_node()
         if connection is None:
             raise LoginFailed("not_live", "no node can be reached: " + "; ".join(faults))
         self._use(connection)
-        await self._go_home()
+        await self._shorten_the_way()
         self._keeper = asyncio.create_task(self._keep())
-        if self.welcome["may_trade"] and len(self._urls) > 1:
-            self._standby.start()
+        self._standby.start()
 
     async def stop(self) -> None:
         connection, was_rejected = self._connection, isinstance(self.failure, LoginFailed)
@@ -79,8 +76,7 @@ class Session:
             await asyncio.wait([self._keeper])
         await self._standby.stop()
         is_logged_out = False
-        former = [url for url, until in self._holders.items()
-                  if time.monotonic() < until and self._names[url] != self.welcome["node"] and not was_rejected]
+        former = [] if was_rejected else self._nodes.holders_besides(self.welcome["node"], time.monotonic())
         logouts = asyncio.gather(*map(self._log_out_at, former))
         if connection:
             with contextlib.suppress(Disconnected, Error, TimeoutError):
@@ -93,7 +89,7 @@ class Session:
             return
         # A node that is lost cannot let go of the lease, and its successor would place the orders again.
         own = [each for each in leased if each.id in self._placed]
-        for url in sorted(self._urls, key=lambda url: (url == self._url) != is_logged_out) if own else []:
+        for url in sorted(self._nodes.in_turn(), key=lambda url: (url == self._url) != is_logged_out) if own else []:
             if await self._log_out_at(url, own):
                 return
         log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
@@ -138,7 +134,7 @@ class Session:
                     params = params | {"first": True}
                 if why.reason == "lease_ended":
                     break
-                if why.reason == "not_master" and len(self._urls) > 1:
+                if why.reason == "not_master" and len(self._nodes.in_turn()) > 1:
                     self.welcome["ready"] = False
             await asyncio.sleep(PAUSE_SECONDS)
         if may_be_done:
@@ -201,10 +197,6 @@ class Session:
                     await connection.close()
         return False
 
-    def _note_holder(self, url: str, welcome: Fields) -> None:
-        if welcome.get("lease"):
-            self._holders[url] = time.monotonic() + welcome["lease_ms"] / 1000
-
     def _use(self, connection: Connection) -> None:
         self._connection = connection
         self._settled.set()
@@ -221,15 +213,16 @@ class Session:
                 if connection.is_open:  # if it is not ready, it stays in use for cancels until another node is
                     if not self.welcome["ready"] and (found := (await self._find_node(only_if_ready=True))[0]):
                         self._use(found)
-                    await self._go_home()
+                    await self._shorten_the_way()
                     continue
                 log.warning("leaving %s: %s", self.welcome["node"], connection.close_reason)
                 self.inbox.doubt_unlogged()
-                self._mark_markets_stale()
-                self._urls.append(self._urls.pop(0))
+                self._nodes.note_failure(self._url, time.monotonic())
+                self._doubt_markets()
                 if login := self._standby.take():
                     await self._go_on_with(login)
                     continue
+                self.inbox.give_up_doubted_markets()
                 while not (found := (await self._find_node())[0]):
                     await asyncio.sleep(PAUSE_SECONDS)
                 self._use(found)
@@ -240,18 +233,29 @@ class Session:
             self._fail(Error("other", repr(why)))
 
     def _other_urls(self) -> list[str]:
-        return [] if self.failure else [url for url in self._urls if self._names.get(url) != self.welcome["node"]]
+        return [] if self.failure else self._nodes.others_than(self.welcome["node"])
 
-    async def _log_in_as_standby(self, url: str) -> Login:
-        connection = await Connection.open(url, self._tls, self.inbox.notify)
+    async def _log_in(self, url: str, params: Fields) -> Login:
+        def notify(method: str, told: Fields) -> None:
+            if method == "gateways":
+                self._nodes.learn(told["gateways"], url)
+            else:
+                self.inbox.notify(method, told)
+        connection = await Connection.open(url, self._tls, notify)
+        asked_at = time.monotonic()
         try:
             async with patience(LOGIN_SECONDS):
-                welcome = await connection.call("login", self._signed_login() | {"standby": True})
-            self._names[url] = welcome["node"]
-        except BaseException:
+                welcome = await connection.call("login", self._signed_login() | params)
+        except BaseException as why:
             await connection.close()
+            if isinstance(why, Error) and (why.reason in INCONCLUSIVE or self._nodes.is_hearsay(url)):
+                raise Disconnected(why.text) from why
             raise
-        return Login(url, connection, welcome)
+        self._nodes.note_login(url, welcome, time.monotonic())
+        return Login(url, connection, welcome, time.monotonic() - asked_at)
+
+    async def _log_in_as_standby(self, url: str) -> Login:
+        return await self._log_in(url, {"standby": True})
 
     async def _go_on_with(self, login: Login) -> None:
         """Requests wait neither for the subscriptions nor for the lease, which needs a master."""
@@ -270,72 +274,74 @@ class Session:
             login.welcome["ready"] = False
             return
         self.inbox.note_lease(login.welcome["lease"])
-        self._note_holder(login.url, login.welcome)
+        self._nodes.note_login(login.url, login.welcome, time.monotonic())
         self._tell_former_nodes()
 
     def _note_login(self, url: str, welcome: Fields) -> None:
         if self.welcome:
-            self._note_holder(self._url, self.welcome)
+            self._nodes.note_login(self._url, self.welcome, time.monotonic())
         self.welcome, self._url = welcome, url
-        place = self._urls.index(url)
-        self._urls = self._urls[place:] + self._urls[:place]
         log.info("connected to %s", welcome["node"])
         self._tell_former_nodes()
 
     def _tell_former_nodes(self) -> None:
-        for url in self._other_urls() if self.welcome["lease"] else []:
-            self._standby.tell_of_move(url, self._holders.get(url, 0))
+        former = self._nodes.holders_besides(self.welcome["node"], time.monotonic()) if self.welcome["lease"] else {}
+        for url, until in former.items():
+            self._standby.tell_of_move(url, until)
 
-    async def _go_home(self) -> None:
-        """Moves to the node that sends the orders of the key's first pool, if that has a home."""
-        pools = self.welcome["pools"] if self.welcome["early"] and self.welcome["ready"] else []
-        home = self.inbox.homes.get(pools[0]["name"]) if pools else None
-        sought, at = self._sought
-        if home in (None, self.welcome["node"]) or (home == sought and time.monotonic() < at + HOME_PAUSE_SECONDS):
+    async def _shorten_the_way(self) -> None:
+        """Moves to the node that sends the orders of the key's first pool. Without such a home, to the quickest."""
+        if not self.welcome["ready"] or not self._connection:
             return
-        urls = [url for url in self._urls if self._names.get(url) == home]
-        for url in urls or [url for url in self._urls if url not in self._names]:
+        pools = self.welcome["pools"] if self.welcome["early"] else []
+        home = self.inbox.homes.get(pools[0]["name"]) if pools else None
+        if trip := self._connection.least_round_trip:
+            self._nodes.note_trip(self._url, trip, time.monotonic())
+        better = home or self._nodes.quicker_than(trip or 0)
+        if not better or better == self.welcome["node"] or not self._nodes.may_seek(better, time.monotonic()):
+            return
+        for url in self._nodes.candidates_for(better):
             with contextlib.suppress(Disconnected, TimeoutError):
-                if connection := await self._enter(url, True, home):
+                if connection := await self._enter(url, True, better):
                     return self._use(connection)
-        if home != sought and not urls and home not in self._names.values():
+        if self._nodes.note_missed(better, time.monotonic()):
             log.warning("orders take a detour: the home of %s is %s, which is at none of the addresses that answer",
                         pools[0]["name"], home)
-        self._sought = home, time.monotonic()
 
-    def _mark_markets_stale(self) -> None:
-        for topic in self.markets:
-            self.inbox.mark_stale(Stale(*topic[:3], "not_live", "the client is changing nodes", topic[3]))
+    def _doubt_markets(self) -> None:
+        self.inbox.doubt_markets(self.markets)
+        asyncio.get_running_loop().call_later(MARKET_GRACE_SECONDS, self.inbox.give_up_doubted_markets)
 
     async def _find_node(self, only_if_ready: bool = False) -> tuple[Connection | None, list[str]]:
-        """The first node that is ready; else one that can still cancel. Its address is then the first of the list."""
+        """The first node that is ready; else one that can still cancel."""
         faults: list[str] = []
         fallbacks: list[str] = []
-        for url in [*self._urls, None]:
+        tried: set[str] = set()
+        while True:  # a login may tell of more addresses
+            url = next((each for each in self._nodes.in_turn() if each not in tried), None)
             if url is None and (only_if_ready or not fallbacks):
-                break
-            address = url or fallbacks[0]
+                return None, faults
+            tried.add(address := url or fallbacks[0])
             try:
-                connection = await self._enter(address, only_if_ready or (url is not None and len(self._urls) > 1))
+                if connection := await self._enter(address, url is not None):
+                    return connection, faults
+                fallbacks.append(address)
             except (Disconnected, TimeoutError) as why:
                 faults.append(f"{address}: {str(why) or 'no answer'}")
-                continue
-            if connection:
-                return connection, faults
-            fallbacks.append(address)
-        return None, faults
+            if url is None:
+                return None, faults
 
     async def _enter(self, url: str, only_if_ready: bool, only_at: str | None = None) -> Connection | None:
-        connection = await Connection.open(url, self._tls, self.inbox.notify)
         try:
-            async with patience(LOGIN_SECONDS):
-                welcome = await connection.call("login", self._signed_login())
-                self._names[url] = welcome["node"]
-                self._note_holder(url, welcome)
+            _, connection, welcome, _ = await self._log_in(url, {})
+        except (Disconnected, TimeoutError):
+            self._nodes.note_failure(url, time.monotonic())
+            raise
+        try:
             if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
                 if self._connection and self._connection.is_open:
                     await self._leave(self._connection)
-                    self._mark_markets_stale()
+                    self._doubt_markets()
                 async with patience(LOGIN_SECONDS):
                     await self._subscribe(connection, welcome)
                 self._note_login(url, welcome)
@@ -357,11 +363,13 @@ class Session:
         if welcome["lease"]:
             self.inbox.note_lease(welcome["lease"])
         # Channels that do not exist must not take the places of those that do.
-        for topic, params in sorted(self.markets.items(), key=lambda each: each[0] in self.inbox.unknown_topics):
-            try:
-                await connection.call("market.subscribe", params)
-            except Refused as why:
-                self.inbox.mark_stale(Stale(*topic[:3], why.reason, why.text, topic[3]))
+        topics = sorted(self.markets, key=lambda topic: topic in self.inbox.unknown_topics)
+        calls = [connection.call("market.subscribe", self.markets[topic]) for topic in topics]
+        for topic, result in zip(topics, await asyncio.gather(*calls, return_exceptions=True)):
+            if isinstance(result, Refused):
+                self.inbox.mark_stale(Stale(*topic[:3], result.reason, result.text, topic[3]))
+            elif isinstance(result, BaseException):
+                raise result
 
     async def _subscribe_status(self, connection: Connection) -> None:
         await connection.call("status.subscribe", {"budget": self.wants_budget})

@@ -1,4 +1,7 @@
-"""A second login, at another node, with which the client goes on at once when it loses its node."""
+"""A second login, at another node, with which the client goes on at once when it loses its node.
+
+It also visits the remaining nodes, to find the quickest.
+"""
 import asyncio
 import contextlib
 import time
@@ -6,6 +9,7 @@ from typing import Awaitable, Callable, Iterator, NamedTuple
 
 from .connection import Connection, Fields
 from .errors import Disconnected, Error
+from .node_list import NodeList, is_clearly_quicker
 from .patience import patience
 
 LOOK_SECONDS = 0.25
@@ -19,11 +23,13 @@ class Login(NamedTuple):
     url: str
     connection: Connection
     welcome: Fields
+    trip: float  # at most; the time that the login took
 
 
 class Standby:
-    def __init__(self, log_in: Callable[[str], Awaitable[Login]], other_urls: Callable[[], list[str]]) -> None:
-        self._log_in, self._other_urls = log_in, other_urls
+    def __init__(self, nodes: NodeList, log_in: Callable[[str], Awaitable[Login]],
+                 other_urls: Callable[[], list[str]]) -> None:
+        self._nodes, self._log_in, self._other_urls = nodes, log_in, other_urls
         self._login: Login | None = None
         self._requests = 0  # for orders, without a response
         self._watched: Connection | None = None
@@ -45,8 +51,7 @@ class Standby:
 
     def tell_of_move(self, url: str, counts_until: float) -> None:
         """A node that is cut off cancels the orders of a lease that runs out there, unless it knows of the move."""
-        if time.monotonic() < counts_until:
-            self._run(self._tell(url, counts_until))
+        self._run(self._tell(url, counts_until))
 
     @contextlib.contextmanager
     def watching(self, connection: Connection) -> Iterator[None]:
@@ -69,18 +74,37 @@ class Standby:
         pause = LOOK_SECONDS
         while True:
             login = self._login
+            if login and not login.connection.is_open:
+                self._nodes.note_failure(login.url, time.monotonic())
             if login and (not login.connection.is_open or login.url not in self._other_urls()):
                 self._login = None
                 await login.connection.close()
-            for url in [] if self._login else self._other_urls():
-                with contextlib.suppress(Disconnected, Error, TimeoutError):
-                    login = await self._log_in(url)
-                    if login.welcome["ready"] and url in self._other_urls():
-                        self._login = login
-                        break
-                    await login.connection.close()
-            pause = LOOK_SECONDS if self._login else min(2 * pause, PAUSE_SECONDS_MAX)
+            elif login and (trip := login.connection.least_round_trip):
+                self._nodes.note_trip(login.url, trip, time.monotonic())
+            urls = self._other_urls()
+            for url in urls:
+                if url in self._other_urls() and (not self._login or self._nodes.is_visit_due(url, time.monotonic())):
+                    await self._visit(url)
+            pause = LOOK_SECONDS if self._login or not urls else min(2 * pause, PAUSE_SECONDS_MAX)
             await asyncio.sleep(pause)
+
+    async def _visit(self, url: str) -> None:
+        """Stays if that node is the best second one."""
+        try:
+            login = await self._log_in(url)
+        except (Disconnected, Error, TimeoutError):
+            return self._nodes.note_failure(url, time.monotonic())
+        unwanted: Login | None = login
+        if not login.welcome["ready"]:
+            self._nodes.note_failure(url, time.monotonic())
+        else:
+            self._nodes.note_trip(url, login.trip, time.monotonic())
+            kept = self._login
+            if url in self._other_urls() and (
+                    not kept or is_clearly_quicker(login.trip, kept.connection.least_round_trip or kept.trip)):
+                unwanted, self._login = kept, login
+        if unwanted:
+            await unwanted.connection.close()
 
     async def _tell(self, url: str, counts_until: float) -> None:
         pause = LOOK_SECONDS

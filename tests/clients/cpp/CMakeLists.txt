@@ -15,7 +15,8 @@ cafnode_script_test(cpp_client ${CAFNODE_CLIENT_PYTHON}
     a_home_that_thaws_cancels_nothing a_client_that_follows_its_home_repeats_no_new_order
     exits_wait_for_the_rate_where_other_orders_are_refused a_quoter_outlives_its_homes
     a_client_that_closes_at_a_dead_node_leaves_no_order_behind no_request_overtakes_an_order
-    exits_outlive_a_client_that_closes_at_a_dead_node the_client_has_exits_at_every_venue)
+    exits_outlive_a_client_that_closes_at_a_dead_node the_client_has_exits_at_every_venue
+    a_node_that_comes_later_is_learned)
 set_tests_properties(cpp_client cpp_client_extended cpp_client_rules PROPERTIES TIMEOUT 600 COST 1000
   ENVIRONMENT "CAFNODE_CPP_CLIENT=${CMAKE_BINARY_DIR}/tests")
 
