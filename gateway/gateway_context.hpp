@@ -18,7 +18,6 @@
 #include "gateway/wait_table.hpp"
 
 #include <memory>
-#include <string>
 #include <vector>
 
 namespace cafnode::history {

@@ -16,6 +16,10 @@ namespace {
 constexpr std::chrono::milliseconds held_look_every{20}; // another connection of the key may have the answer
 constexpr std::chrono::seconds live_look_every{1};
 
+bool is_checked(const session_context& context) {
+  return context.outside.own_account.accounts && !CAFNODE_MUTANT(account_as_written);
+}
+
 } // namespace
 
 void account_check::note_login() {
@@ -37,8 +41,11 @@ std::string account_check::account_at_stake() const {
   const bool has_others =
       records.ledgers_of(connection).size() > 1 || (apart != pools.end() && apart->first.starts_with(connection + "#"));
   if (auto bound = accounts.account_of_ledger(own.name());
-      !bound.empty() && (!own.book().live().empty() || records.positions().has_position(connection)))
+      !bound.empty() && records.positions().has_position(connection))
     return bound;
+  for (const auto* ledger : records.ledgers_of(connection)) // an order without an outcome may be a position
+    if (auto bound = accounts.account_of_ledger(ledger->name()); !bound.empty() && !ledger->book().live().empty())
+      return bound;
   for (const auto& ledger : has_others ? records.ledger_names() : std::vector<std::string>{})
     if (orders::connection_of_ledger(ledger) == connection &&
         records.positions().has_position(orders::pool_of_ledger(records, ledger)))
@@ -49,7 +56,7 @@ std::string account_check::account_at_stake() const {
 
 bool account_check::holds_exits() {
   const auto& accounts = context_.outside.own_account.accounts;
-  if (!accounts || CAFNODE_MUTANT(account_as_written))
+  if (!is_checked(context_))
     return false;
   note_login();
   return !stake_.empty() && accounts->names().name_of(login_.key) != stake_;
@@ -67,7 +74,7 @@ void account_check::refuse(const std::string& found) {
 
 void account_check::look() {
   const auto& own = context_.outside.own_account;
-  if (!own.accounts || CAFNODE_MUTANT(account_as_written))
+  if (!is_checked(context_))
     return;
   const bool is_doubted = holds_exits();
   const auto account = own.accounts->names().name_of(login_.key);

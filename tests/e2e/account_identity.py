@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import Any
 
-from conformance_rig import Rig, Simulator, exchange_entry, prepared
+from conformance_rig import FAR, Rig, Simulator, exchange_entry, prepared
 from conformance_venues import VENUES
 from real_processes import check, expect, wait_for
 
@@ -85,17 +85,28 @@ def nor_does_one_whose_id_is_late(binaries: Path, _: object) -> None:
     swap_the_key(binaries, "bybit-linear", "which account", ("http_error", {"path": "/v5/user/query-api"}))
 
 
-def a_connection_with_a_position_stays_at_its_exchange(binaries: Path, _: object) -> None:
-    with prepared(binaries, VENUES["deribit"]) as (rig, market), Simulator(binaries, VENUES["deribit"], {}) as other:
+def move_the_connection(binaries: Path, price: int | None) -> None:
+    venue = VENUES["deribit"]
+    with prepared(binaries, venue, accounts=1) as (rig, _), Simulator(binaries, venue, {}) as other:
+        # Beside a second key, a connection is live only once it knows its account.
+        rig.exchange["connections"].append(with_key(rig, "second", "sim-key-1", account="desk"))
         rig.start_all()
-        rig.place("a", price=None)
-        wait_for("it has a position", lambda: accounts_of(rig))
+        rig.place("a", price=price)
+        wait_for("it has an order or a position", lambda: price or accounts_of(rig))
         rig.kill()
         rig.config["exchanges"] = [exchange_entry("other", rig.venue, other, [{"name": "orders"}])]
         rig.start()
         wait_for("the login is refused", lambda: "positions in first/main" in str(rig.events("refused")))
         expect(rig.request("POST", "/orders", rig.order_body("b"))[0] >= 400, "the order is taken")
         expect(not other.log("order_placed"), "an order has gone to the other exchange")
+        rig.kill()
+        rig.config["exchanges"] = [rig.exchange]
+        rig.start_all()
+
+
+def a_connection_with_a_stake_stays_at_its_exchange(binaries: Path, _: object) -> None:
+    for price in (None, FAR):
+        move_the_connection(binaries, price)
 
 
 def push(rig: Rig) -> None:
@@ -137,5 +148,5 @@ def a_new_name_hides_no_position(binaries: Path, _: object) -> None:
 if __name__ == "__main__":
     check("account_identity", [two_sub_accounts_stay_apart, two_names_are_one_account, a_swapped_key_gets_no_order,
                                nor_does_one_that_may_not_read_its_id, nor_does_one_whose_id_is_late,
-                               a_connection_with_a_position_stays_at_its_exchange,
+                               a_connection_with_a_stake_stays_at_its_exchange,
                                pools_of_two_accounts_need_two_names, a_new_name_hides_no_position])

@@ -10,7 +10,7 @@ import threading
 import time
 
 from direct_pool import DIRECT, collect, home_of
-from gateway_rig import BTC, Nodes, check_async, eventually, trading_nodes
+from gateway_rig import BTC, Nodes, Socket, check_async, eventually, trading_nodes
 from real_cluster import ALL, TOKYO
 from real_processes import exchange, expect
 
@@ -82,9 +82,12 @@ async def a_node_that_comes_later_is_learned(binaries):
     with trading_nodes(binaries) as nodes:
         secret, (first, second, late) = nodes.key("bot"), ALL
         nodes.kill(late)
-        await eventually("it is lost", lambda: nodes.states(first)[late] != "up")
+        await eventually("it is lost", lambda: nodes.states(first)[late] == "down")
         async with cafnode.Client(nodes.url(first), "bot", secret, lease=30) as client:
+            reader = await Socket.open(nodes.url(first), "bot", secret, session="reader")
+            await reader.call("status.subscribe")
             await asyncio.to_thread(nodes.start, late)
+            await reader.notice("gateways", lambda told: {"node": late, "url": nodes.url(late)} in told["gateways"])
             await asyncio.to_thread(nodes.wait_until_ready)
             nodes.kill(second)
             await eventually("the second login is at the new node", lambda: sockets_at(nodes, late))
