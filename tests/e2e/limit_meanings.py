@@ -24,14 +24,13 @@ async def a_key_keeps_its_pools_and_has_one_limit_for_them(binaries: Path) -> No
         use_connections(rig, "orders", "second")
         bot = await rig.strategy("bot", "--max-position 100")
         bid = {"instrument": DERIBIT.instrument, "side": "buy", "price": str(FAR)}
-        await bot.refused("limit_position", "order.place", id="slip", amount="500",
-                          **{**bid, "instrument": "BTC_USDC-PERPETUAL"})
+        await bot.refused("limit_position", "order.place", id="large", amount="110", **bid)
+        expect("100 USD" in rig.ctl("key show bot"), "the limit has not got the unit of its first order")
         await bot.call("order.place", id="first", amount="60", pool="orders", **bid)
         await bot.refused("limit_position", "order.place", id="second", amount="50", pool="second", **bid)
         said = await bot.refused("limit_position", "order.place", id="coins", amount="0.01",
                                  **{**bid, "instrument": "BTC_USDC-PERPETUAL"})
         expect("--instrument BTC_USDC-PERPETUAL --max-position" in said["message"], f"it names no remedy: {said}")
-        expect("100 USD" in rig.ctl("key show bot"), "the limit has not got the unit of its first order")
         await bot.call("order.cancel", id="first")
 
         use_connections(rig, "added", "orders", "second")

@@ -274,16 +274,15 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
       !CAFNODE_MUTANT(flatten_unchecked))
     if (auto why = verdicts_->why_not_closing(*this, *request); !why.empty())
       return risk::risk_refusal{venues::refusal_reason::not_reducing, std::move(why)};
-  if (block != nullptr)
-    reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
-  if (block != nullptr && block->is_ahead)
-    verdicts_->count_rate(is_.rules, *request, is_.rates);
-  else if (auto refused = verdicts_->check(*this, *request, is_.rates))
-    return refused;
   if (const auto units = risk::units_to_bind(is_.rules, *request)) {
     is_.rules.apply(*units, sender_);
     news_.has_only_orders = false;
   }
+  if (block != nullptr)
+    reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
+  if (block == nullptr || !block->is_ahead)
+    return verdicts_->check(*this, *request, is_.rates);
+  verdicts_->count_rate(is_.rules, *request, is_.rates);
   return std::nullopt;
 }
 

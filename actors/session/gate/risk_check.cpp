@@ -223,20 +223,21 @@ risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const 
     return clear_in_pool(seen, may_go_ahead);
   if (!board)
     return {};
-  const auto rules = board->rules();
+  auto rules = board->rules();
   if (seen.request.terms.purpose == orders::purpose::flatten && seen.request.kind == risk::request_kind::place)
     if (auto why = risk::why_not_closing(*rules, seen.request, context.orders->records()); !why.empty())
       return {risk::risk_refusal{refusal_reason::not_reducing, std::move(why)}};
   if (rules != seen.passed)
     add_evidence(*rules, seen.request);
+  if (const auto units = risk::units_to_bind(*rules, seen.request)) {
+    board->own().bind_units(*units);
+    rules = board->rules();
+  }
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     return own_exposure(context, *rules, key, instrument);
   };
   const auto check = rules == seen.passed ? risk::check_totals : risk::check_all;
-  auto refused = check(*rules, seen.request, exposure, board->own().rates);
-  if (const auto units = refused ? std::nullopt : risk::units_to_bind(*rules, seen.request))
-    board->own().bind_units(*units);
-  return {std::move(refused)};
+  return {check(*rules, seen.request, exposure, board->own().rates)};
 }
 
 std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) const {
