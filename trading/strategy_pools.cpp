@@ -1,5 +1,6 @@
 #include "trading/strategy_pools.hpp"
 
+#include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/session/depot.hpp"
 
