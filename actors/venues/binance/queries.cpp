@@ -183,7 +183,7 @@ void queries::list_open_orders(request_id id) {
 void queries::list_whole_account(request_id id, bool is_optional) {
   auto what = open_orders_call({});
   what.is_optional = is_optional;
-  rest_.ask_heavy(std::move(what), [this, id, is_optional, asked = link_.now().steady](const rest_outcome& outcome) {
+  rest_.ask(std::move(what), [this, id, is_optional, asked = link_.now().steady](const rest_outcome& outcome) {
     auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
     const bool is_whole = !list.failure && list.unreadable == 0;
     for (const auto& row : list.rows)

@@ -36,13 +36,22 @@ milliseconds rest_client::write_window() const noexcept {
   return std::min(link_.config().answer_deadline, rest_window_max);
 }
 
-void rest_client::ask_heavy(venues::rest::call what, handler done) {
-  if (!is_down_)
-    return ask(std::move(what), std::move(done));
-  ask(symbol_call("/fapi/v1/openOrders", "BTCUSDT", 1),
-      [this, what = std::move(what), done = std::move(done)](const rest_outcome& light) {
-        light.failure&& is_down_ ? done(light) : ask(what, done);
-      });
+void rest_client::ask(venues::rest::call what, handler done) {
+  if (!is_down_ || what.weight <= 1 || !what.is_signed || !what.only_reads())
+    return client::ask(std::move(what), std::move(done));
+  auto light = symbol_call("/fapi/v1/openOrders", "BTCUSDT", 1);
+  light.is_urgent = what.is_urgent;
+  behind_light_.emplace_back(std::move(what), std::move(done));
+  if (behind_light_.size() > 1)
+    return;
+  client::ask(std::move(light), [this](const rest_outcome& answer) {
+    const bool fails_too = is_down_ && answer.failure;
+    for (auto& [heavy, finish] : std::exchange(behind_light_, {}))
+      if (fails_too)
+        finish(answer);
+      else
+        client::ask(std::move(heavy), std::move(finish));
+  });
 }
 
 void rest_client::fail_setup(const venues::request_failed& failure) {

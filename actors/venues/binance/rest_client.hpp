@@ -24,9 +24,10 @@ public:
   /// How long a request that changes something may take from its signature to the exchange.
   [[nodiscard]] std::chrono::milliseconds write_window() const noexcept;
 
-  /// Binance charges the weight of a request that it fails too. So in an outage a light query goes first, and this one
-  /// fails with it. Otherwise the retries would spend what the address needs once the outage is over.
-  void ask_heavy(venues::rest::call what, handler done);
+  /// Binance charges the weight of a request that it fails too. So in an outage one light query goes before all
+  /// heavier ones, which fail with it. Otherwise the retries would spend what the address needs once the outage is
+  /// over.
+  void ask(venues::rest::call what, handler done);
 
   /// Ends the connection because a step of the set-up has failed.
   void fail_setup(const venues::request_failed& failure);
@@ -39,9 +40,10 @@ private:
   [[nodiscard]] rest_outcome unanswered(const entry& request, const venues::http_answer& answer);
 
   connection& link_;
-  base::time_point next_notice_{};         // of queries that cannot leave
-  std::chrono::milliseconds told_wait_{0}; // of the last warning
-  bool is_down_ = false;                   // the latest answer was a server's error
+  base::time_point next_notice_{};                                   // of queries that cannot leave
+  std::chrono::milliseconds told_wait_{0};                           // of the last warning
+  bool is_down_ = false;                                             // the latest answer was a server's error
+  std::vector<std::pair<venues::rest::call, handler>> behind_light_; // each caller waits before it asks again
 };
 
 /// A signed GET of a symbol's things; of all symbols, if that is empty.

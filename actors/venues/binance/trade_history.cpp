@@ -82,7 +82,7 @@ void read_income(rest_client& rest, time_span span, fills_handler done) {
   auto what = symbol_call(income_path, {}, income_weight, "limit=1000&startTime=" + std::to_string(span.from_ms));
   if (span.until_ms != 0)
     venues::rest::add_parameter(what.query, "endTime", std::to_string(span.until_ms));
-  rest.ask_heavy(std::move(what), [&rest, span, done = std::move(done)](const rest_outcome& answer) {
+  rest.ask(std::move(what), [&rest, span, done = std::move(done)](const rest_outcome& answer) {
     const auto list = rows_of<income_row>(rest, income_path, answer);
     done(income_page(list, span), list.failure);
   });
