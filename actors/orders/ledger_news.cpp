@@ -287,6 +287,8 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
   one->attempts.push_back(found_as(report, at.attempt, not_yet_seen(one->asked, std::string{label})));
   std::sort(one->attempts.begin(), one->attempts.end(),
             [](const attempt& left, const attempt& right) { return left.number < right.number; });
+  if (one->latest().number == at.attempt) // it may have been edited after the state that this ledger was read from
+    follow(*one, one->latest());
   if (live_.contains(at.intent))
     count(live_.at(at.intent), false);
   ended_.erase(at.intent);
