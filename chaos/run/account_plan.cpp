@@ -72,6 +72,8 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
     plan.world.exchange_settings = boost::json::serialize(settings);
   }
   plan.account->storms = draw_storms(plan, 1);
+  // These trials are about a stop that stands. One that a person has cancelled at the exchange must stay cancelled.
+  std::erase_if(plan.account->storms.front(), [](const fault_order& fault) { return fault.type == "others_cancel"; });
   return plan;
 }
 

@@ -279,7 +279,8 @@ def strategies_follow_a_change(binaries, _):
             await asyncio.to_thread(apply, one, HEDGES, *key_from("SECOND"), names=[name])
         await eventually("no socket has the old key",
                          lambda: all(each["client_id"] != "sim-key" for each in one.market.ask("/connections")), 20)
-        await bot.place("in-the-new-pool", pool="hedges")
+        await bot.refused("not_permitted", "order.cancel", id="any", pool="hedges")  # a key keeps its pools
+        await (await Socket.open(one.url(), "later", one.key("later"))).place("in-the-new-pool", pool="hedges")
         expect(one.book()[0]["label"].startswith("hedges-"), "a strategy trades in the new pool")
     with trading_nodes(binaries) as one:
         asyncio.run(trade(one))
