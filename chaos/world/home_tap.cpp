@@ -45,6 +45,11 @@ std::optional<unlogged_request> request_in(std::string_view frame, const orders:
   return std::nullopt;
 }
 
+/// An exit leaves the node with no more than its holder has.
+numeric amount_sent(const orders::intent& order) {
+  return order.asked.reduce_only ? std::min(order.asked.amount, order.amount) : order.asked.amount;
+}
+
 /// It counts only new orders beside this request, which is the least that the home has drawn.
 bool is_beyond(const risk::reserve& reserve, const unlogged_request& request, const orders::ledger& own,
                const orders::ledger& logged) {
@@ -61,7 +66,7 @@ bool is_beyond(const risk::reserve& reserve, const unlogged_request& request, co
   auto drawn = counts ? numeric{} : request.growth;
   for (const auto& [number, one] : own.live())
     if (is_unlogged(one, logged) && draws_on_it(one))
-      drawn += counts ? numeric::whole(1) : one.asked.amount;
+      drawn += counts ? numeric::whole(1) : amount_sent(one);
   return draws_on_it(*request.order) && drawn > reserve.amount;
 }
 
