@@ -540,10 +540,19 @@ std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_
                                           const std::string& account, orders::account_books books) {
   const auto& instrument = request.terms.instrument;
   // A row that is only a guess may lack what the account holds beyond the pools.
-  if (const auto* row = rules.positions().find(key_scope(request.origin.key), request.pool, instrument);
-      row == nullptr || !row->restricts())
+  const auto& key = request.origin.key;
+  const auto* row = rules.positions().find(key_scope(key), request.pool, instrument);
+  const bool is_guess = row != nullptr && row->restricts();
+  if (!is_guess)
     books.outside = rules.positions().outside_size({account, instrument}, {books.pools.begin(), books.pools.end()});
-  return orders::room_for_exit(books, request.origin.key, request.terms, request.has_partner);
+  const auto room = orders::room_for_exit(books, key, request.terms, request.has_partner);
+  if (room || is_guess || key.empty() || request.terms.trigger)
+    return room;
+  // Another holder may open that side while this exit is on its way, and a key that has nothing could close only that.
+  const auto others = base::numeric::whole(1'000'000'000'000);
+  books.outside = request.terms.side == venues::side::sell ? others : -others;
+  const auto beside = orders::room_for_exit(books, key, request.terms, request.has_partner);
+  return beside && beside->held.is_zero() && !beside->may_grow ? beside : std::nullopt;
 }
 
 verdict check_holder(const checked_request& request, const std::optional<orders::exit_room>& room) {
