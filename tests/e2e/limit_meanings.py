@@ -43,6 +43,7 @@ async def a_stated_unit_counts_the_size_of_contracts(binaries: Path) -> None:
     with trading(binaries, OKX, is_cluster=True) as (rig, _):
         rig.place("first")
         rig.cancel("first")
+        wait_for("this node has the list too", lambda: rig.get("/instruments?limit=1")["exchanges"][0]["complete"])
         code, said = rig.ask(rig.by, "key", "create", "typo", "--max-position", "1BTX")
         expect(code != 0 and "BTX is not the unit" in said, f"a mistyped unit has passed: {said}")
         bot = await rig.strategy("bot", "--max-position 0.05btc")

@@ -146,8 +146,13 @@ TEST_CASE_FIXTURE(strategy_rig, "the sender of a rule learns why it was refused"
 
 TEST_CASE_FIXTURE(strategy_rig, "the log lets a reduce-only order pass a limit only by the evidence in its record") {
   rule(position_150);
-  auto closing = keyed("plain", 200);
+  auto closing = keyed("of nothing", 200);
   closing.terms.reduce_only = true;
+  CHECK(verdict_in(write("q-1", closing)) == "not_reducing");
+  auto entry = keyed("entry");
+  entry.terms.side = venues::side::sell;
+  REQUIRE(verdict_in(write("q-1", entry)) == "passes");
+  closing.id = orders::keyed_id("plain", "maker");
   CHECK(verdict_in(write("q-1", closing)) == "limit_position");
   closing.id = orders::keyed_id("reducing", "maker");
   closing.evidence->is_reducing = true;

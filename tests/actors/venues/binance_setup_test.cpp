@@ -68,7 +68,11 @@ TEST_CASE("binance: a check of the account that fails is repeated, and cancels a
     one.reply(answer);
     CHECK((!one.ended && !one.is_resumed() && has(one.venue->why_no_orders(one.now.steady), cause)));
     CHECK(one.venue->cancel_order({"BTCUSDT", "11", "a"}, one.now, one) != 0);
-    one.pass(5001ms); // a firewall is left alone for so long
+    one.pass(5001ms);           // a firewall is left alone for so long
+    if (answer.status >= 500) { // a light query finds out whether the outage is over
+      CHECK(has(one.asked.at(0).target, "openOrders?symbol="));
+      one.answer("[]");
+    }
     CHECK(has(one.asked.at(0).target, "accountConfig"));
   }
 }
