@@ -539,8 +539,8 @@ bool is_held_to_holder(const checked_request& request) noexcept {
 std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_request& request,
                                           const std::string& account, orders::account_books books) {
   const auto& instrument = request.terms.instrument;
-  // A row that is only a guess may lack what the account holds beyond the pools.
   const auto& key = request.origin.key;
+  // A row that is only a guess may lack what the account holds beyond the pools.
   const auto* row = rules.positions().find(key_scope(key), request.pool, instrument);
   const bool is_guess = row != nullptr && row->restricts();
   if (!is_guess)
