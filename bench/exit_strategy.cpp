@@ -2,13 +2,11 @@
 
 #include "bench/contest.hpp"
 #include "chaos/judge/exchange_story.hpp"
-#include "chaos/stage/json_caller.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 namespace cafnode::bench {
@@ -21,17 +19,6 @@ constexpr std::int64_t new_order_price = 51'000;
 constexpr std::chrono::milliseconds quote_pause{400}; // within the lowest rate of an account
 constexpr std::chrono::milliseconds new_order_pause{200};
 constexpr int new_orders_max = 75;
-
-std::string whole_audit_of(const simulator& exchange) {
-  std::string text;
-  for (std::int64_t next = 0, end = 1; next < end;) {
-    const auto page = boost::json::parse(exchange.get(fmt::format("/audit?after={}", next)));
-    text += chaos::text_in(page, "text");
-    next = chaos::number_in(page, "next");
-    end = chaos::number_in(page, "end");
-  }
-  return text;
-}
 
 } // namespace
 

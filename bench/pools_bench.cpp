@@ -7,6 +7,7 @@
 #include "bench/flatten_bench.hpp"
 #include "bench/home_lost_bench.hpp"
 #include "bench/pool_bed.hpp"
+#include "bench/program_lost_bench.hpp"
 #include "bench/stop_bench.hpp"
 #include "chaos/plan/world_plan.hpp"
 #include "chaos/script/scene.hpp"
@@ -345,6 +346,8 @@ bench_case run_pools_case(const std::string& name, const pools_options& options)
     return home_lost_case(few_rounds, options.folder);
   if (name == "home_lost_near")
     return home_lost_near_case(few_rounds, options.folder);
+  if (name == "program_lost")
+    return program_lost_case(few_rounds, options.folder);
   return loss_case(name, options);
 }
 

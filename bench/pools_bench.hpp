@@ -30,6 +30,7 @@ struct pools_options {
                                  "bad_day",
                                  "home_lost",
                                  "home_lost_near",
+                                 "program_lost",
                                  "edits",
                                  "idle_node"};
   std::size_t rounds = 30;

@@ -38,4 +38,6 @@ private:
   std::string ca_file_;
 };
 
+[[nodiscard]] std::string whole_audit_of(const simulator& exchange);
+
 } // namespace cafnode::bench

@@ -31,7 +31,7 @@ simulation_list all_simulations() {
   auto all = plain_simulations();
   all.insert(all.begin(), {std::make_shared<run_simulation>(), std::make_shared<members_simulation>()});
   for (const auto kind : {run_kind::pools, run_kind::hedges, run_kind::etcd, run_kind::stops, run_kind::accounts,
-                          run_kind::protection, run_kind::takeover})
+                          run_kind::protection, run_kind::takeover, run_kind::succession})
     all.push_back(std::make_shared<run_simulation>(run_choice{kind}));
   return all;
 }
@@ -169,6 +169,7 @@ void add_simulation_commands(CLI::App& app, std::function<int()>& chosen) {
   add_pools_command(app, run_kind::accounts, chosen);
   add_pools_command(app, run_kind::protection, chosen);
   add_pools_command(app, run_kind::takeover, chosen);
+  add_pools_command(app, run_kind::succession, chosen);
   add_hedges_command(app, chosen);
   add_mutants_command(app, chosen);
 }

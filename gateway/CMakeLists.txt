@@ -24,6 +24,7 @@ cafnode_module(gateway PRECOMPILED node
     account_reads.hpp account_views.hpp market/polled_topics.hpp
     gateway_service.hpp market/connection_registry.hpp market/connection_task.hpp market/supervised_relay.hpp
     market/supervised_source.hpp method_access.hpp peer_gateways.hpp
+    native/exclusive_copy.hpp programs/program_actor.hpp programs/program_registry.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -41,6 +42,7 @@ cafnode_module(gateway PRECOMPILED node
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp peer_gateways.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
     gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp
+    native/exclusive_copy.cpp native/program_methods.cpp programs/program_actor.cpp programs/program_registry.cpp
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session

@@ -16,6 +16,7 @@
 #include "gateway/stall_watch.hpp"
 #include "gateway/status_board.hpp"
 #include "gateway/wait_table.hpp"
+#include "runtime/base/token_bucket.hpp"
 
 #include <memory>
 #include <vector>
@@ -27,6 +28,7 @@ class service;
 namespace cafnode::gateway {
 
 class client_socket;
+class program_registry;
 
 using sessions_by_key = std::multimap<std::string, std::string>;
 
@@ -50,6 +52,7 @@ struct gateway_inputs {
   std::shared_ptr<sessions_by_key> kept_sessions = std::make_shared<sessions_by_key>();
   std::shared_ptr<history::service> history{};              // null: the node keeps none
   std::shared_ptr<const base::clock_source> market_clock{}; // set by the gateway_service
+  std::shared_ptr<program_registry> programs{};             // likewise
 };
 
 /// An order, an edit or a cancel of the native API, until its response.
@@ -113,6 +116,9 @@ struct gateway_context {
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.
   sessions_by_key& kept_sessions = *inputs.kept_sessions;
+  /// By key and session. Each socket through which a copy of an exclusive key keeps its lease here shares one.
+  std::map<std::pair<std::string, std::string>, std::weak_ptr<void>> open_copies;
+  std::map<std::string, base::token_bucket> saves; // by key
   std::string why_closed; // empty while the gateway serves; a socket that is still closing keeps this context
 };
 

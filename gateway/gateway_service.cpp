@@ -4,6 +4,7 @@
 #include "gateway/gateway.hpp"
 #include "gateway/market/connection_registry.hpp"
 #include "gateway/market/market_clock.hpp"
+#include "gateway/programs/program_registry.hpp"
 #include "runtime/net/http_error.hpp"
 #include "runtime/process/spawn.hpp"
 #include "trading/strategy_service.hpp"
@@ -80,6 +81,7 @@ private:
 
 gateway_service::gateway_service(gateway_inputs inputs) : inputs_{std::make_unique<gateway_inputs>(std::move(inputs))} {
   inputs_->loop.connections = std::make_shared<connection_registry>();
+  inputs_->programs = std::make_shared<program_registry>(inputs_->strategies, inputs_->loop);
   inputs_->market_clock =
       std::make_shared<market_clock>(*inputs_->loop.clock, [risk = inputs_->strategies->board()](base::moment now) {
         return risk->accounts().confirmed_ms(now);
@@ -95,6 +97,11 @@ caf::actor gateway_service::spawn_server(process::process_base& parent, std::str
 supervision::start_outcome gateway_service::start_connections(process::process_base& parent,
                                                               supervision::supervisor_plan plan) {
   return inputs_->loop.connections->start_supervisor(parent, std::move(plan));
+}
+
+supervision::start_outcome gateway_service::start_programs(caf::actor_system& system, process::home* home,
+                                                           supervision::supervisor_plan plan) {
+  return inputs_->programs->start_supervisor(system, home, std::move(plan));
 }
 
 void gateway_service::serve(const net::http_request& request, std::shared_ptr<net::http_reply> reply) {

@@ -33,6 +33,10 @@ public:
   [[nodiscard]] supervision::start_outcome start_connections(process::process_base& parent,
                                                              supervision::supervisor_plan plan);
 
+  /// Starts the supervisor of the programs that runners offer at this node. `plan` has no children.
+  [[nodiscard]] supervision::start_outcome start_programs(caf::actor_system& system, process::home* home,
+                                                          supervision::supervisor_plan plan);
+
   /// A client's request.
   void serve(const net::http_request& request, std::shared_ptr<net::http_reply> reply);
   /// A request of the control API.

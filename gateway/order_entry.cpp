@@ -116,11 +116,12 @@ void order_entry::edit(const std::string& pool, session::edit_order order, milli
 }
 
 void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done,
-                         bool is_early) {
+                         bool is_early, std::uint64_t holder) {
   if (is_barred(name))
     return done(barred_by_halt("it stays"));
   release([&name](const auto& held) { return held.id == name; });
-  orders_->cancel(pool, {std::move(name), session::order_wait_max, is_early}, timeout, on_loop(std::move(done)));
+  orders_->cancel(pool, {std::move(name), session::order_wait_max, is_early, {}, holder}, timeout,
+                  on_loop(std::move(done)));
 }
 
 void order_entry::cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
@@ -146,7 +147,8 @@ void order_entry::cancel_all(trading::cancel_all_request wanted, milliseconds ti
                       });
 }
 
-void order_entry::with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done) {
+void order_entry::with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done,
+                             bool may_create) {
   const std::pair which{key, session};
   if (const auto lease = holding_.contains(which) ? 0 : strategies_->renew(key, session); lease != 0)
     return done(lease);
@@ -162,9 +164,13 @@ void order_entry::with_lease(const std::string& key, const std::string& session,
       else // whatever becomes of the lease, no order was sent
         each(base::failure{refusal_without_lease(held.fault())});
   };
-  strategies_->hold(key, session, timeout, hold_patience, [dispatch = loop_->dispatch, finish](const auto& held) {
-    dispatch([finish, held] { finish(held); });
-  });
+  strategies_->hold(
+      {key, session, timeout.count(), may_create}, hold_patience,
+      [dispatch = loop_->dispatch, finish](const auto& held) { dispatch([finish, held] { finish(held); }); });
+}
+
+void order_entry::change_rules(risk::command::any what, milliseconds timeout, on_outcome done) {
+  strategies_->change(std::move(what), timeout, on_loop(std::move(done)));
 }
 
 void order_entry::tick() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/rule_command.hpp"
 #include "gateway/event_loop.hpp"
 #include "trading/cancel_all.hpp"
 
@@ -37,12 +38,16 @@ public:
   /// for the answer to one that would match it, for a second at most, or until a later request concerns it.
   void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done);
   void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done);
-  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done, bool is_early = false);
+  void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done, bool is_early = false,
+              std::uint64_t holder = 0);
   void cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done);
 
   /// Renews the session's lease, and takes it up or starts one if this node does not hold it. Callers are answered in
   /// their order.
-  void with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done);
+  void with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done,
+                  bool may_create = true);
+
+  void change_rules(risk::command::any what, milliseconds timeout, on_outcome done);
 
   [[nodiscard]] bool is_asking_for(const std::string& key, const std::string& session) const {
     return !holding_.empty() && holding_.contains({key, session});

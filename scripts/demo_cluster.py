@@ -29,12 +29,23 @@ MAKERS = {"market maker": Maker("maker", "quotes", "alpha", "BTC-PERPETUAL", Dec
           "perps maker": Maker("perps-maker", "perps", "perps", "ETHUSDT", Decimal("0.01"))}
 # Near enough for the simulated market to reach the quotes several times a minute.
 MAKER_OPTIONS = ("--spread", "0.014", "--stop", "1")
+CLIENT_ENVIRONMENT = {"PYTHONPATH": str(demo_paths.CLIENT), "PYTHONDONTWRITEBYTECODE": "1"}
 
 
 def client_python() -> str:
     """Debian installs websockets for its own Python, which may not be the one that runs this."""
     system = "/usr/bin/python3"
     return system if importlib.util.find_spec("websockets") is None and os.path.exists(system) else sys.executable
+
+
+def maker_command(*arguments: str) -> list[str]:
+    return [client_python(), str(demo_paths.CLIENT / "examples/market_maker.py"), *arguments]
+
+
+def runner_command(binaries: pathlib.Path, key: str, secret: pathlib.Path, gateway_port: int,
+                   command: list[str]) -> list[str]:
+    return [str(binaries / "cafctl"), "program", "serve", key, "--secret-file", str(secret), "--gateway",
+            f"127.0.0.1:{gateway_port}", "--", *command]
 
 
 def own_connections(number: int) -> demo_config.OwnConnections:
@@ -123,9 +134,4 @@ class DemoCluster:
             [self.binaries / "cafctl", "--addr", socket, "key", "create", maker.key, "--secret-file",
              self.secret_of(maker), "--pool", maker.pool if self.has_pool else maker.connection, "--restore-within",
              "5s", "--max-amount", str(10 * maker.amount), "--max-position", str(20 * maker.amount), "--collar", "2",
-             "--max-rate", "10"], capture_output=True, text=True, check=False)
-
-    def maker_environment(self, maker: Maker) -> dict[str, str]:
-        return {"PYTHONPATH": str(demo_paths.CLIENT), "PYTHONDONTWRITEBYTECODE": "1", "CAF_KEY": maker.key,
-                "CAF_SECRET_FILE": str(self.secret_of(maker)),
-                "CAF_GATEWAY": ",".join(f"127.0.0.1:{port}" for port in self.gateway_ports)}
+             "--max-rate", "10", "--exclusive"], capture_output=True, text=True, check=False)

@@ -4,6 +4,7 @@ import os
 import pathlib
 import signal
 import subprocess
+import sys
 from typing import Any
 
 import demo_paths
@@ -48,7 +49,10 @@ def read_arguments() -> argparse.Namespace:
                       help="Unattended: stop orders fail in an outage; exit with 0 if all positions close in time")
     for name, what in TIMED_SCRIPTS.items():
         mode.add_argument(f"--{name}", dest=name, type=minutes, metavar="MINUTES", help=f"Unattended: {what}")
-    arguments = parser.parse_args()
+    words = sys.argv[1:]
+    own = words.index("--maker") if "--maker" in words else len(words)  # what follows is for `caf-node maker`
+    arguments = parser.parse_args(words[:own])
+    arguments.maker = words[own + 1:] if own < len(words) else None
     if arguments.etcd and chaos_runs(arguments):
         parser.error("--etcd is for the interactive demo")
     arguments.nodes = arguments.nodes or 3

@@ -45,6 +45,7 @@ def introduction(folder: TrialFolder, member: Member, others: list[Member], log:
         f"look        {cafctl} sup tree",
         f"push        {cafctl} config set --cluster restart.intensity=10",
         f"break       {chaos} run kill-every-actor --addr",
+        f"trade       {demo_paths.typed(folder.binaries / 'caf-node')} maker",
         f"strategies  CAF_GATEWAY=127.0.0.1:{member.gateway_port}",
         f"real hosts  {cafctl} cluster init; see {demo_paths.shown(demo_paths.MANUAL / 'guides/deploy.md')}",
         f"log         {log}",

@@ -20,6 +20,7 @@ import demo_config
 import demo_options
 import demo_paths
 import demo_trial
+import demo_trial_maker
 import local_etcd
 from demo_parts import Part, ask_node, complain, is_free, say
 
@@ -224,15 +225,19 @@ class launch:
                                   "--connections", *connections], log=self.fresh_log("order-flow"))
 
     def start_market_maker(self, name, maker):
-        """It is a strategy like any other: the cluster goes on without it."""
+        """Each node has a runner of it, as each host would. Gives their names."""
         deadline = time.monotonic() + START_SECONDS
         while (done := self.cluster.create_maker_key(maker, self.socket)).returncode != 0:
             if time.monotonic() > deadline:
-                return complain(f"the {name} has no key: {done.stderr.strip()}")
+                complain(f"the {name} has no key: {done.stderr.strip()}")
+                return []
             self.next_signal(0.25)
-        self.start(name, [demo_cluster.client_python(), demo_paths.CLIENT / "examples/market_maker.py",
-                          maker.instrument, str(maker.amount), *demo_cluster.MAKER_OPTIONS],
-                   log=self.fresh_log(name.replace(" ", "-")), environment=self.cluster.maker_environment(maker))
+        secret = self.cluster.secret_of(maker)
+        command = demo_cluster.maker_command(maker.instrument, str(maker.amount), *demo_cluster.MAKER_OPTIONS)
+        return [self.start(f"{name} at {node}",
+                           demo_cluster.runner_command(self.bin, maker.key, secret, port, command),
+                           log=self.fresh_log(f"{maker.key}-{node}"), environment=demo_cluster.CLIENT_ENVIRONMENT).name
+                for node, port in zip(self.cluster.names, self.cluster.gateway_ports)]
 
     def start_view(self, socket):
         every = "1s" if sys.stdout.isatty() else "10s"
@@ -288,9 +293,7 @@ class launch:
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
         self.start_orders()
-        makers = demo_cluster.MAKERS
-        for name, maker in makers.items():
-            self.start_market_maker(name, maker)
+        makers = [runner for each in demo_cluster.MAKERS.items() for runner in self.start_market_maker(*each)]
         while True:
             self.next_signal(0.25)
             for each in list(self.parts):
@@ -321,6 +324,8 @@ def main():
     arguments = demo_options.read_arguments()
     if arguments.trial:
         return demo_trial.become_node(arguments.bin.resolve(), arguments.trial)
+    if arguments.maker is not None:
+        return demo_trial_maker.serve(arguments.bin.resolve(), arguments.maker)
     started = launch(arguments)
     demo_options.drop_foreign_variables()
     status = 1

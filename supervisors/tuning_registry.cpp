@@ -18,6 +18,11 @@ void tuning_registry::withdraw(caf::actor_id supervisor) {
   entries_.erase(supervisor);
 }
 
+tuning tuning_registry::settings_for(const supervisor_profile& profile) const {
+  const std::lock_guard lock{mutex_};
+  return tuning_for(rules_, profile);
+}
+
 void tuning_registry::set_rules(std::vector<tuning_rule> rules) {
   const std::lock_guard lock{mutex_};
   rules_ = std::move(rules);

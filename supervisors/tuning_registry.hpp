@@ -26,6 +26,9 @@ public:
   [[nodiscard]] tuning enroll(const caf::actor& supervisor, supervisor_profile profile);
   void withdraw(caf::actor_id supervisor);
 
+  /// Those that the rules give now.
+  [[nodiscard]] tuning settings_for(const supervisor_profile& profile) const;
+
   /// They count at once for supervisors that start. Those that run need their `take_updates`.
   void set_rules(std::vector<tuning_rule> rules);
 

@@ -1,5 +1,6 @@
 #include "trading/alert_monitor.hpp"
 
+#include "actors/risk/holder_fence.hpp"
 #include "actors/risk/host_alerts.hpp"
 #include "actors/risk/past_alerts.hpp"
 #include "actors/session/board.hpp"
@@ -35,9 +36,12 @@ void add_lost_nodes(std::vector<risk::alert_condition>& to, const guard_inputs& 
 }
 
 /// In a cluster the master tells of them. An alert is raised only once, so it waits until the node is the master.
-void add_past_alerts(std::vector<risk::alert_condition>& to, const guard_inputs& inputs, const risk::holdings& held) {
-  if (!inputs.master || inputs.master->lease.left().epoch != 0)
-    std::ranges::move(risk::past_alerts(*held.rules), std::back_inserter(to));
+void add_alerts_of_rules(std::vector<risk::alert_condition>& to, const guard_inputs& inputs,
+                         const risk::holdings& held) {
+  if (inputs.master && inputs.master->lease.left().epoch == 0)
+    return;
+  std::ranges::move(risk::past_alerts(*held.rules), std::back_inserter(to));
+  std::ranges::move(risk::unheld_keys(*held.rules), std::back_inserter(to));
 }
 
 void add_wrong_clock(std::vector<risk::alert_condition>& to, const guard_inputs& inputs, base::moment now) {
@@ -90,7 +94,7 @@ void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held,
     look_at_margins(inputs, held, now.steady);
   auto conditions = margins_;
   add_lost_connections(conditions, *inputs.board);
-  add_past_alerts(conditions, inputs, held);
+  add_alerts_of_rules(conditions, inputs, held);
   if (inputs.nodes && inputs.master)
     add_lost_nodes(conditions, inputs);
   add_wrong_clock(conditions, inputs, now);

@@ -15,7 +15,8 @@ namespace cafnode::trading {
 template<class Archive>
 void fields(Archive& all, cancel_all_request& of) {
   auto& filter = of.filter;
-  all(of.pool, of.connection, filter.instrument, filter.side, filter.key, filter.with_protective, of.only_waits);
+  all(of.pool, of.connection, filter.instrument, filter.side, filter.key, filter.with_protective, of.only_waits,
+      filter.holder);
 }
 
 CAFNODE_STORED(held_connection, of.name, of.is_pooled, of.is_durable, of.matched, of.left, of.named, of.is_unseen)

@@ -35,6 +35,17 @@ bool is_about_leases(const risk::command::any& what) {
          std::holds_alternative<risk::command::release_lease>(what);
 }
 
+std::string saved_note(std::string_view key) {
+  return std::string{"saved "}.append(key);
+}
+
+/// Empty: the command is about no saved value.
+std::string key_of_value(const risk::command::any& what) {
+  const auto* saved = std::get_if<risk::command::save_value>(&what);
+  const auto* cleared = std::get_if<risk::command::clear_value>(&what);
+  return saved != nullptr ? saved->key : cleared != nullptr ? cleared->key : std::string{};
+}
+
 /// No lease outlives the process, but the next process has to know whom to flatten.
 bool needs_storing(const risk::command::any& what, const risk::rule_book& rules) {
   return !is_about_leases(what) || std::ranges::any_of(rules.keys(), [](const auto& each) {
@@ -119,6 +130,7 @@ own_rules::own_rules(own_rules_inputs inputs)
   if (!inputs_.is_clustered && rules_.version() != 0) {
     rules_.restart();
     store(risk::written(rules_));
+    open_saved_values();
   }
   inputs_.risk->publish(rules_);
   for (const auto& [scope, halt] : rules_.halts())
@@ -131,6 +143,15 @@ void own_rules::store(std::string bytes) {
     return;
   stored_ = bytes;
   inputs_.records->write_note(risk::rules_note(inputs_.is_clustered), std::move(bytes));
+}
+
+void own_rules::open_saved_values() {
+  risk::rule_book::by_name<risk::saved_value> values;
+  for (const auto& [name, key] : rules_.keys())
+    if (const auto read = risk::read_command(records_->note(saved_note(name))))
+      if (const auto* save = std::get_if<risk::command::save_value>(&*read))
+        values.emplace(name, save->saved);
+  rules_ = rules_.with_saved(std::move(values));
 }
 
 void own_rules::open_positions() {
@@ -184,7 +205,10 @@ risk::rule_result own_rules::apply(const risk::command::any& what, unstored& pen
   if (rules_.positions().last() != last_position || std::holds_alternative<risk::command::pool_replaced>(what))
     for (const auto& connection : risk::pools_of_position(what))
       pending.profits.emplace(connection);
-  pending.has_rules = pending.has_rules || needs_storing(what, rules_);
+  if (auto key = key_of_value(what); !key.empty())
+    pending.values.insert(std::move(key));
+  else
+    pending.has_rules = pending.has_rules || needs_storing(what, rules_);
   pending.news.insert(pending.news.end(), result.news.begin(), result.news.end());
   return result;
 }
@@ -194,7 +218,12 @@ void own_rules::store_and_publish(const unstored& pending) {
     for (const auto& connection : pending.profits)
       profits_->store(connection);
   if (pending.has_rules)
-    store(risk::written(rules_));
+    store(rules_.saved().empty() ? risk::written(rules_) : risk::written(rules_.with_saved({})));
+  for (const auto& key : pending.values) {
+    const auto* saved = risk::entry_of(rules_.saved(), key);
+    records_->write_note(saved_note(key),
+                         saved != nullptr ? risk::written(risk::command::save_value{key, *saved}) : "");
+  }
   if (const auto& stream = records_->stream(); stream && !stream->has_all_orders() && risk::has_read_only_key(rules_))
     stream->include_all_orders(records_->opened());
   inputs_.risk->publish(rules_);
@@ -269,12 +298,24 @@ void own_rules::store_halt_for_copy() {
   records_->write_note(std::string{orders::noticed_copy_note}, {});
 }
 
+/// The gates have the rules at once, so only requests that are sent can be late.
+void own_rules::pass_keys(base::time_point now) {
+  const auto is_quiet = [this](const std::string& key) {
+    return std::ranges::none_of(
+        records_->opened(), [&key](const auto& ledger) { return risk::has_request_under_way(ledger->book(), key, 0); });
+  };
+  for (const auto& decided : keys_.decide(rules_, {.is_quiet = is_quiet}, now))
+    static_cast<void>(apply(decided));
+}
+
 base::duration own_rules::tick() {
   const auto now = inputs_.clock->now().steady;
   store_halt_for_copy();
   if (!inputs_.is_clustered)
     for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
       static_cast<void>(apply(each));
+  if (!inputs_.is_clustered)
+    pass_keys(now);
   const bool has_more_reports = !inputs_.is_clustered && apply_position_reports();
   if (!inputs_.is_clustered)
     for (auto& report : inputs_.risk->take_outside_reports(now))
@@ -289,7 +330,9 @@ base::duration own_rules::tick() {
       profits_->store_overdue();
   }
   const bool is_relaying = relay_.tick(*records_, *inputs_.board, now);
-  return has_more_reports ? 1ms : rules_.leases().empty() && !is_relaying ? idle_tick : lease_tick;
+  return has_more_reports                                                    ? 1ms
+         : rules_.leases().empty() && rules_.lines().empty() && !is_relaying ? idle_tick
+                                                                             : lease_tick;
 }
 
 } // namespace cafnode::trading

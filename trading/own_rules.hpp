@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/key_planner.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/risk/trading_state.hpp"
 #include "actors/session/board.hpp"
@@ -58,6 +59,7 @@ private:
   struct unstored {
     bool has_rules = false;
     std::set<std::string> profits{}; // by connection
+    std::set<std::string> values{};  // that were saved or cleared, by key
     std::vector<risk::rule_news> news{};
   };
 
@@ -68,6 +70,8 @@ private:
   void store_and_publish(const unstored& pending);
   [[nodiscard]] risk::trading_state state();
   void open_positions();
+  void open_saved_values();
+  void pass_keys(base::time_point now);
   void store_halt_for_copy();
   void store(std::string bytes);
 
@@ -76,6 +80,7 @@ private:
   risk::rule_book rules_;                          // without a cluster
   std::shared_ptr<profit_notes> profits_;          // null: see `profits_of`
   own_cancel_relay relay_;
+  risk::key_planner keys_;
   std::string stored_;
   base::time_point sweep_due_{};
 };

@@ -64,8 +64,10 @@ void strategy_service::end_own_leases() {
   orders::on_trading_thread([this] { own_->end_leases(); });
 }
 
-void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,
-                            milliseconds deadline, on_lease finish) {
+void strategy_service::hold(const risk::command::hold_lease& wanted, milliseconds deadline, on_lease finish) {
+  const auto& key = wanted.key;
+  const auto& session = wanted.session;
+  const milliseconds timeout{wanted.timeout_ms};
   risk_->leases().start_ahead(key, session, timeout, clock_.now().steady);
   const bool has_lease = risk_->rules()->find_lease(key, session) != nullptr;
   const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout, has_lease,
@@ -85,7 +87,7 @@ void strategy_service::hold(const std::string& key, const std::string& session, 
     risk->leases().start(key, session, timeout, clock->now().steady);
     finish(lease->number);
   };
-  change(risk::command::hold_lease{key, session, timeout.count()}, deadline, on_held);
+  change(wanted, deadline, on_held);
 }
 
 std::uint64_t strategy_service::renew(const std::string& key, const std::string& session) {
@@ -102,8 +104,8 @@ std::uint64_t strategy_service::join(const std::string& key, const std::string& 
   return lease != nullptr ? lease->number : 0;
 }
 
-void strategy_service::release(const std::string& key, const std::string& session) {
-  risk_->leases().stop(key, session);
+void strategy_service::release(const std::string& key, const std::string& session, milliseconds after) {
+  risk_->leases().stop(key, session, clock_.now().steady + after);
   if (!pools_)
     own_->tick();
 }

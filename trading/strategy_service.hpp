@@ -32,16 +32,16 @@ public:
     return own_->profits_of(connection);
   }
 
-  /// Holds the session's lease at this node, and starts a new one if there is none. Completes with its number.
-  void hold(const std::string& key, const std::string& session, milliseconds timeout, milliseconds deadline,
-            on_lease finish);
+  /// Holds the session's lease at this node, and starts a new one if there is none and that is wanted. Completes with
+  /// its number.
+  void hold(const risk::command::hold_lease& wanted, milliseconds deadline, on_lease finish);
   /// Starts the countdown again, and gives the lease's number; 0: it has ended, or is not held here.
   [[nodiscard]] std::uint64_t renew(const std::string& key, const std::string& session);
   /// Starts the countdown of a lease that the log has, without waiting for the log to know of that. Gives its number;
   /// 0: there is none.
   [[nodiscard]] std::uint64_t join(const std::string& key, const std::string& session, milliseconds timeout);
-  /// This node lets go of the lease at once.
-  void release(const std::string& key, const std::string& session);
+  /// This node lets go of the lease after that time, unless it is renewed before.
+  void release(const std::string& key, const std::string& session, milliseconds after = {});
 
   /// Whether this node is in touch with the log: if not, its strategies should go to another.
   [[nodiscard]] bool is_current() const;

@@ -69,7 +69,7 @@ void fields(Archive& all, doubted& of) {
 
 template<class Archive>
 void fields(Archive& all, edit& of) {
-  all(of.label, of.to, of.evidence, of.block);
+  all(of.label, of.to, of.evidence, of.block, of.holder);
 }
 
 template<class Archive>

@@ -101,6 +101,7 @@ struct edit {
   pending_edit to;
   std::optional<risk_evidence> evidence{};
   std::optional<block_use> block{};
+  std::uint64_t holder = 0; // as of order_origin
 };
 
 /// What that change did is known: it is in the reports, or it was refused.

@@ -157,6 +157,7 @@ struct order_origin {
   bool is_in_label = false;    // the exchange's labels have a mark of the key
   bool is_by_operator = false; // for the key, whose rights and lease it does not need
   std::string request{};       // of a closing order: the failed stop whose amount its fills use up
+  std::uint64_t holder = 0;    // of an exclusive key, who has asked for it; see risk::key_line
 };
 
 /// An order as its user sees it, however often it had to be placed.

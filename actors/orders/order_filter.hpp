@@ -13,10 +13,12 @@ struct order_filter {
   std::optional<venues::side> side{};
   std::string key{}; // of a strategy; empty: any order
   bool with_protective = false;
+  std::uint64_t holder = 0; // of an exclusive key, who asks: no order of a later holder matches
 
   [[nodiscard]] bool matches(const intent& one) const noexcept {
     return (instrument.empty() || one.asked.instrument == instrument) && (!side || one.asked.side == *side) &&
-           (key.empty() || one.origin.key == key) && (with_protective || !one.asked.is_protective);
+           (key.empty() || one.origin.key == key) && (with_protective || !one.asked.is_protective) &&
+           (holder == 0 || one.origin.holder <= holder);
   }
 };
 

@@ -93,7 +93,7 @@ void fields(Archive& all, fill& of) {
 
 template<class Archive>
 void fields(Archive& all, order_origin& of) {
-  all(of.key, of.lease, of.label, of.is_in_label, of.is_by_operator, of.request);
+  all(of.key, of.lease, of.label, of.is_in_label, of.is_by_operator, of.request, of.holder);
 }
 
 template<class Archive>
@@ -113,7 +113,7 @@ void fields(Archive& all, intent& of) {
 
 template<class Archive>
 void fields(Archive& all, order_filter& of) {
-  all(of.instrument, of.side, of.key, of.with_protective);
+  all(of.instrument, of.side, of.key, of.with_protective, of.holder);
 }
 
 template<class Archive>

@@ -1,6 +1,7 @@
 #include "actors/risk/lease_timers.hpp"
 
 #include "actors/orders/trading_thread.hpp"
+#include "actors/risk/holder_fence.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -40,9 +41,9 @@ bool lease_timers::renew(const std::string& key, const std::string& session, bas
   return true;
 }
 
-void lease_timers::stop(const std::string& key, const std::string& session) {
+void lease_timers::stop(const std::string& key, const std::string& session, base::time_point at) {
   if (const auto found = countdowns_.find(by_names::names{key, session}); found != countdowns_.end())
-    found->second.until = {};
+    found->second.until = std::min(found->second.until, at);
 }
 
 void lease_timers::note_moved(const std::string& key, const std::string& session) {
@@ -60,6 +61,8 @@ std::vector<command::any> lease_timers::due(const rule_book& rules, const std::s
   const bool has_restarted = !std::exchange(has_looked_, true);
   std::vector<command::any> commands;
   for (const auto& [number, lease] : rules.leases()) {
+    if (is_passing(rules, lease)) // the key_planner hands it on, or ends it
+      continue;
     const bool is_held = std::ranges::count(lease.holders, node) != 0;
     auto found = countdowns_.find(by_names::names{lease.key, lease.session});
     if (found == countdowns_.end() && is_held) {
@@ -72,7 +75,7 @@ std::vector<command::any> lease_timers::due(const rule_book& rules, const std::s
       continue;
     const auto& timer = found->second;
     if (timer.until <= now && is_held)
-      commands.emplace_back(command::release_lease{number});
+      commands.emplace_back(command::release_lease{number, lease.session});
     else if (timer.until > now && !timer.is_inherited && (!is_held || lease.is_orphan))
       commands.emplace_back(command::hold_lease{lease.key, lease.session, timer.timeout.count(), false});
   }

@@ -23,8 +23,8 @@ public:
   void start_ahead(const std::string& key, const std::string& session, std::chrono::milliseconds timeout,
                    base::time_point now);
   [[nodiscard]] bool is_running(const std::string& key, const std::string& session, base::time_point now) const;
-  /// Lets it run out now.
-  void stop(const std::string& key, const std::string& session);
+  /// Lets it run out by then; by default now.
+  void stop(const std::string& key, const std::string& session, base::time_point at = {});
   /// Its strategy holds the lease at another node now, so its end here says nothing of the strategy.
   void note_moved(const std::string& key, const std::string& session);
 

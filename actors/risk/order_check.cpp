@@ -3,6 +3,7 @@
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/number_rules.hpp"
 #include "actors/orders/order_records.hpp"
+#include "actors/risk/holder_fence.hpp"
 #include "actors/venues/combination_name.hpp"
 #include "runtime/base/points.hpp"
 
@@ -335,6 +336,7 @@ checked_request placing(std::string pool, const orders::command::place& what) {
       what.evidence};
   request.terms.amount = request.growth = what.cut_amount.value_or(what.terms.amount);
   request.has_partner = !what.partner.empty();
+  request.holder = what.origin.holder;
   return request;
 }
 
@@ -374,6 +376,7 @@ std::optional<checked_request> request_in(const std::string& pool, const orders:
                                            edit->to.price, edit->to.trigger_price)
                                  : restoring(pool, one);
   request.evidence = edit != nullptr ? edit->evidence : again->evidence;
+  request.holder = edit != nullptr ? edit->holder : 0;
   return request;
 }
 
@@ -388,7 +391,15 @@ verdict check_unhalted(const rule_book& rules, std::string_view pool, const std:
   return check_halts(rules, pool, {key}, false, false);
 }
 
+verdict check_fence(const rule_book& rules, std::uint64_t holder) {
+  if (holder == 0 || !is_fenced(rules, holder) || CAFNODE_MUTANT(old_holder_unfenced))
+    return std::nullopt;
+  return risk_refusal{refusal_reason::lease_ended, std::string{fenced_text}};
+}
+
 verdict check_rules(const rule_book& rules, const checked_request& request) {
+  if (auto refused = check_fence(rules, request.holder))
+    return refused;
   if (passes_all_rules(request))
     return std::nullopt;
   if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only,

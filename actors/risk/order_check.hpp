@@ -62,6 +62,7 @@ struct checked_request {
   /// position. No rule stops it.
   bool only_resizes = false;
   bool has_partner = false; // it is one of a pair
+  std::uint64_t holder = 0; // of an exclusive key, who asks for this; a restoration has none
 };
 
 /// Those of the request's key, then those of its pool.
@@ -116,7 +117,9 @@ void add_other_pool(orders::exposure& held, const rule_book& rules, const orders
                                        bool needs_lease = true);
 /// For a key's request that adds risk without being an order, or takes protection away. Any halt refuses it.
 [[nodiscard]] verdict check_unhalted(const rule_book& rules, std::string_view pool, const std::string& key);
-/// The key, its lease, halts, and whether its position is known.
+/// Refuses each request of a holder that has lost its exclusive key, cancels included.
+[[nodiscard]] verdict check_fence(const rule_book& rules, std::uint64_t holder);
+/// The fence, the key, its lease, halts, and whether its position is known.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Refuses what adds to a risk that a loss limit cannot see. Orders that rest can be moved and restored, until
 /// `orders_in_gaps` ends them.

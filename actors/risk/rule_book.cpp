@@ -1,6 +1,7 @@
 #include "actors/risk/rule_book.hpp"
 
 #include "actors/risk/outside_rules.hpp"
+#include "actors/risk/rule_editors.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -254,47 +255,6 @@ applied_units scope_limits::units_of(std::string_view instrument) const {
   return units;
 }
 
-/// Carries out the commands of one node.
-class rule_book::editor {
-public:
-  editor(rule_book& book, std::string sender) : book_{book}, sender_{std::move(sender)} {}
-
-  rule_result take(const command::set_limits& what);
-  rule_result take(const command::create_key& what);
-  rule_result take(const command::revoke_key& what);
-  rule_result take(const command::halt& what);
-  rule_result take(const command::resume& what);
-  rule_result take(const command::hold_lease& what);
-  rule_result take(const command::release_lease& what);
-  rule_result take(const command::position_moved& what);
-  rule_result take(const command::outside_changed& what);
-  rule_result take(const command::set_position& what);
-  rule_result take(const command::pool_replaced& what);
-  rule_result take(const command::flatten& what);
-  rule_result take(const command::close_for_stop& what);
-  rule_result take(const command::flatten_progress& what);
-  rule_result take(const command::loss_reached& what);
-  rule_result take(const command::book_profit& what);
-  rule_result take(const command::book_values& what);
-  rule_result take(const command::bind_pools& what);
-  rule_result take(const command::bind_units& what);
-  /// If the key has asked for that, and has no lease left.
-  void flatten_deserted(const std::string& key, rule_result& result);
-  [[nodiscard]] std::string why_unknown(const std::string& scope) const;
-  [[nodiscard]] bool make_room_for_key();
-  rule_news end_lease(std::uint64_t number, const std::string& why);
-
-private:
-  rule_result start_flatten(const command::flatten& what, halt_mode mode);
-  rule_result note_stop_progress(flatten_rule& target, const command::flatten_progress& what);
-  /// False: it is suspended.
-  bool make_automatic(flatten_rule& target) const;
-  void suspend_targets(rule_result& result);
-
-  rule_book& book_;
-  std::string sender_;
-};
-
 rule_result rule_book::apply(const command::any& what, const std::string& sender) {
   const auto scope = scope_of(what);
   const auto read = CAFNODE_MUTANT(old_change_applies) ? std::nullopt : read_version_of(what);
@@ -306,9 +266,15 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
     return {crossed_text(scope)};
   // A halt is never refused for being late: what is stricter of the two stays.
   editor edit{*this, sender};
+  const auto take = [&](const auto& command) {
+    if constexpr (requires { edit.take(command); })
+      return edit.take(command);
+    else
+      return lease_editor{*this, sender}.take(command);
+  };
   auto result = would_undo
                     ? edit.take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule), {}, halt->is_waived})
-                    : std::visit([&](const auto& one) { return edit.take(one); }, what);
+                    : std::visit(take, what);
   if (!result.refusal.empty())
     return result;
   ++version_;
@@ -418,6 +384,7 @@ bool rule_book::editor::make_room_for_key() {
   book_.limits_.erase(key_scope(oldest->first));
   book_.halts_.erase(key_scope(oldest->first));
   book_.flattens_.erase(key_scope(oldest->first));
+  book_.saved_.erase(oldest->first);
   book_.keys_.erase(oldest);
   return true;
 }
@@ -426,6 +393,8 @@ rule_result rule_book::editor::take(const command::create_key& what) {
   const auto& name = what.key.name;
   if (book_.find_key(name) != nullptr)
     return {fmt::format("there is a key {} already: revoke it first to get a new secret", name)};
+  if (what.key.is_exclusive && book_.lines_.size() >= lines_max)
+    return {fmt::format("there are {} exclusive keys already: revoke one first", lines_max)};
   if (!book_.keys_.contains(name) && !make_room_for_key())
     return {fmt::format("there are {} keys already: revoke one first", keys_max)};
   auto& key = book_.keys_[name] = what.key;
@@ -433,6 +402,8 @@ rule_result rule_book::editor::take(const command::create_key& what) {
   limits.scope = key_scope(name);
   auto limited = take(limits);
   key.is_revoked = !limited.refusal.empty(); // never a key without the limits that were asked for
+  if (key.is_exclusive && !key.is_revoked)
+    book_.lines_[name] = {};
   return key.is_revoked
              ? limited
              : rule_result{{},
@@ -446,10 +417,10 @@ rule_result rule_book::editor::take(const command::revoke_key& what) {
   if (std::exchange(key->second.is_revoked, true))
     return {};
   key->second.secret = {};
-  const auto ended = std::erase_if(book_.leases_, [&what](const auto& each) { return each.second.key == what.name; });
   rule_result result{{}, {{happened::key_revoked, key_scope(what.name), "its orders are cancelled"}}};
-  if (ended != 0)
-    flatten_deserted(what.name, result);
+  lease_editor{book_, sender_}.end_all_leases(what.name, {}, result);
+  std::erase_if(result.news, [](const rule_news& news) { return news.kind == happened::lease_ended; });
+  book_.lines_.erase(what.name);
   return result;
 }
 
@@ -481,12 +452,12 @@ rule_result rule_book::editor::take(const command::halt& what) {
 
 /// An old lease of a key that is flattened at its end would become a target later, so it ends here.
 void rule_book::editor::suspend_targets(rule_result& result) {
-  rule_result unheard;
-  for (const auto& [number, lease] : std::map{book_.leases_})
-    if (const auto* key = book_.find_key(lease.key); key != nullptr && key->flatten_slippage) {
-      result.news.push_back(end_lease(number, "it is of a state from the past"));
-      flatten_deserted(lease.key, unheard);
-    }
+  rule_result ended;
+  for (const auto& [name, key] : book_.keys_)
+    if (key.flatten_slippage)
+      lease_editor{book_, sender_}.end_all_leases(name, "it is of a state from the past", ended);
+  std::ranges::copy_if(ended.news, std::back_inserter(result.news),
+                       [](const rule_news& news) { return news.kind == happened::lease_ended; });
   for (auto* targets : {&book_.flattens_, &book_.stop_targets_})
     for (auto& [name, target] : *targets)
       suspend(target);
@@ -514,40 +485,13 @@ rule_result rule_book::editor::take(const command::resume& what) {
     return result;
   }
   book_.flattens_.erase(what.scope);
+  if (const auto line = book_.lines_.find(key_in(what.scope)); line != book_.lines_.end()) {
+    line->second.failures_ms.clear();
+    line->second.why_given_up.clear();
+  }
   if (const auto limits = book_.limits_.find(what.scope); limits != book_.limits_.end())
     limits->second.is_loss_reached = false;
   result.news.push_back({happened::resumed, what.scope, "its halt is lifted"});
-  return result;
-}
-
-rule_result rule_book::editor::take(const command::hold_lease& what) {
-  if (book_.find_key(what.key) == nullptr)
-    return {fmt::format("the key {} is revoked", what.key)};
-  const auto* known = book_.find_lease(what.key, what.session);
-  if (known == nullptr && !what.may_create)
-    return {"the lease has ended"};
-  const auto is_of_key = [&what](const auto& each) { return each.second.key == what.key; };
-  if (known == nullptr && static_cast<std::size_t>(std::ranges::count_if(book_.leases_, is_of_key)) >= leases_max)
-    return {fmt::format("the key {} has {} sessions already", what.key, leases_max)};
-  const auto number = known != nullptr ? known->number : ++book_.last_lease_;
-  auto& lease = book_.leases_.try_emplace(number, strategy_lease{number, what.key, what.session, 0, {}}).first->second;
-  lease.timeout_ms = what.timeout_ms;
-  if (std::exchange(lease.is_orphan, false))
-    lease.holders.clear();
-  if (std::ranges::count(lease.holders, sender_) == 0)
-    lease.holders.push_back(sender_);
-  return {};
-}
-
-rule_result rule_book::editor::take(const command::release_lease& what) {
-  const auto lease = book_.leases_.find(what.number);
-  if (lease == book_.leases_.end() || std::erase(lease->second.holders, sender_) == 0 || !lease->second.holders.empty())
-    return {};
-  const auto key = lease->second.key;
-  rule_result result{{},
-                     {end_lease(what.number, lease->second.is_orphan ? "its node was lost, and it has not come back"
-                                                                     : "it has left, or has not renewed in time")}};
-  flatten_deserted(key, result);
   return result;
 }
 
@@ -784,7 +728,7 @@ rule_result rule_book::editor::take(const command::book_values& /*what*/) {
 void rule_book::editor::flatten_deserted(const std::string& key, rule_result& result) {
   const auto known = book_.keys_.find(key);
   const auto slippage = known != book_.keys_.end() ? known->second.flatten_slippage : std::nullopt;
-  if (!slippage || std::ranges::any_of(book_.leases_, [&key](const auto& each) { return each.second.key == key; }))
+  if (!slippage)
     return;
   const auto scope = key_scope(key);
   if (const auto running = book_.flattens_.find(scope); running != book_.flattens_.end() && !running->second.is_over)
@@ -796,50 +740,6 @@ void rule_book::editor::flatten_deserted(const std::string& key, rule_result& re
   book_.flattens_.at(scope).lifts_halt = !was_halted;
   if (make_automatic(book_.flattens_.at(scope)))
     result.news.push_back(begun.news.back());
-}
-
-rule_news rule_book::editor::end_lease(std::uint64_t number, const std::string& why) {
-  const auto lease = std::move(book_.leases_.extract(number).mapped());
-  return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why), number};
-}
-
-rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
-  rule_result result;
-  for (auto* targets : {&flattens_, &stop_targets_})
-    for (auto& [name, target] : *targets)
-      if (target.node == node && !target.is_over) {
-        target.node = successor;
-        target.is_attended = false;
-        ++version_;
-      }
-  for (auto next = leases_.begin(); next != leases_.end();) {
-    auto& lease = (next++)->second;
-    if (std::erase(lease.holders, node) == 0)
-      continue;
-    ++version_;
-    if (!lease.holders.empty())
-      continue;
-    if (lease.is_orphan || (node != successor && lease.timeout_ms <= node_loss_grace.count())) {
-      const auto key = lease.key;
-      editor edit{*this, successor};
-      result.news.push_back(edit.end_lease(lease.number, fmt::format("{} was lost, and it has not come back", node)));
-      edit.flatten_deserted(key, result);
-      continue;
-    }
-    lease.is_orphan = true;
-    lease.holders.push_back(successor);
-  }
-  return result;
-}
-
-void rule_book::restart() {
-  constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
-  rule_result unheard;
-  for (const auto& [number, lease] : std::exchange(leases_, {}))
-    editor{*this, {}}.flatten_deserted(lease.key, unheard);
-  for (auto& [scope, flatten] : flattens_)
-    flatten.is_attended = false;
-  last_lease_ = (last_lease_ / leases_of_one_run + 1) * leases_of_one_run;
 }
 
 std::vector<std::pair<std::string, const flatten_rule*>> rule_book::standing_targets() const {
@@ -868,6 +768,12 @@ const strategy_lease* rule_book::find_lease(std::string_view key, std::string_vi
     if (lease.key == key && lease.session == session)
       return &lease;
   return nullptr;
+}
+
+rule_book rule_book::with_saved(by_name<saved_value> values) const {
+  auto made = *this;
+  made.saved_ = std::move(values);
+  return made;
 }
 
 rule_book rule_book::only_halts() const {

@@ -42,19 +42,24 @@ inline constexpr std::string_view state_inconsistent = "state_inconsistent";
 inline constexpr std::string_view margin_low = "margin_low";
 inline constexpr std::string_view exchange_lost = "exchange_lost";
 inline constexpr std::string_view node_lost = "node_lost";
+inline constexpr std::string_view key_passed = "key_passed";
+inline constexpr std::string_view key_unheld = "key_unheld";
+inline constexpr std::string_view program_ended = "program_ended";
+inline constexpr std::string_view program_failed = "program_failed";
 inline constexpr std::string_view alert_cleared = "alert_cleared";
 inline constexpr std::array kinds{
-    state_unconfirmed, key_created,     key_revoked,        limits_changed,     halted,
-    resumed,           lease_ended,     position_uncertain, position_set,       loss_limit_reached,
-    loss_unknown,      flatten_started, flatten_done,       flatten_failed,     state_inconsistent,
-    positions_moved,   stop_continued,  stop_completed,     protection_missing, protection_restored,
-    leverage_set,      margin_low,      exchange_lost,      node_lost,          alert_cleared};
+    state_unconfirmed,  key_created,         key_revoked,        limits_changed,     halted,         resumed,
+    lease_ended,        position_uncertain,  position_set,       loss_limit_reached, loss_unknown,   flatten_started,
+    flatten_done,       flatten_failed,      state_inconsistent, positions_moved,    stop_continued, stop_completed,
+    protection_missing, protection_restored, leverage_set,       margin_low,         exchange_lost,  node_lost,
+    alert_cleared,      key_passed,          key_unheld,         program_ended,      program_failed};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
   return kind == state_unconfirmed || kind == position_uncertain || kind == loss_limit_reached ||
          kind == loss_unknown || kind == flatten_failed || kind == state_inconsistent || kind == protection_missing ||
-         kind == margin_low || kind == exchange_lost || kind == node_lost;
+         kind == margin_low || kind == exchange_lost || kind == node_lost || kind == key_unheld ||
+         kind == program_failed;
 }
 
 /// Whether the alert hooks hear of it, on a single node as in a cluster.
@@ -151,6 +156,9 @@ public:
   static constexpr std::size_t scopes_max = 8'192;      // with limits, with halts, and with a known change
   static constexpr std::size_t limit_rows_max = 65'536; // of all scopes
   static constexpr std::size_t leases_max = 32;         // of one key
+  static constexpr std::size_t lines_max = 256;         // exclusive keys
+  static constexpr std::size_t programs_max = 64;
+  static constexpr std::size_t saved_values_max = 256;
   static constexpr std::size_t stop_targets_max = 32'768;
 
   template<class Row>
@@ -184,6 +192,18 @@ public:
 
   [[nodiscard]] std::uint64_t last_lease() const noexcept { return last_lease_; }
 
+  /// By key, for each exclusive key that is not revoked.
+  [[nodiscard]] const by_name<key_line>& lines() const noexcept { return lines_; }
+
+  /// Rises whenever an exclusive key loses its holder.
+  [[nodiscard]] std::uint64_t holders_ended() const noexcept { return holders_ended_; }
+
+  /// By key.
+  [[nodiscard]] const by_name<saved_value>& saved() const noexcept { return saved_; }
+
+  /// The same rules with these values. A node's own journal has each in a note of its own.
+  [[nodiscard]] rule_book with_saved(by_name<saved_value> values) const;
+
   [[nodiscard]] const position_book& positions() const noexcept { return positions_; }
 
   [[nodiscard]] const by_name<flatten_rule>& flattens() const noexcept { return flattens_; }
@@ -215,6 +235,7 @@ public:
 
 private:
   class editor;
+  class lease_editor;
 
   void note_change(const std::string& scope, std::uint64_t version);
 
@@ -231,6 +252,9 @@ private:
   by_name<flatten_rule> stop_targets_;
   std::uint64_t last_flatten_ = 0; // of both
   by_name<std::uint64_t> resumed_; // by scope, of those in `changed_`: the version that its latest resume made
+  by_name<key_line> lines_;
+  std::uint64_t holders_ended_ = 0;
+  by_name<saved_value> saved_;
 };
 
 [[nodiscard]] flatten_rule target_of(const command::flatten& wanted, const rule_book& rules, std::uint64_t number = 0,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/key_line.hpp"
 #include "actors/risk/market_values.hpp"
 #include "actors/venues/order.hpp"
 #include "runtime/base/numeric.hpp"
@@ -102,6 +103,8 @@ struct strategy_key {
   std::optional<base::numeric> flatten_slippage{}; // percent; with it, the key is flattened when its last lease ends
   std::optional<base::numeric> leverage_max{};     // that it may set
   bool has_implied_pools = false;                  // nobody has named its pools, so it follows one that is renamed
+  bool is_exclusive = false;                       // one process holds it at a time; see key_line
+  std::int64_t successor_within_ms = 10'000; // so long an exclusive key may be without a holder before it is flattened
 };
 
 /// What a limit counts.
@@ -229,6 +232,7 @@ struct hold_lease {
 /// The sending node has not heard from the strategy in time. The lease ends with its last holder.
 struct release_lease {
   std::uint64_t number = 0;
+  std::string session{}; // nothing happens if the lease has been handed to another; empty: any
 };
 
 /// An account's position has changed without a fill of ours. Nobody knows whose share that was.
@@ -356,9 +360,73 @@ struct bind_units {
   limit_unit value_unit{};
 };
 
+/// A copy of an exclusive key's strategy logs out, at all nodes. Its lease ends, unless a waiting copy takes it over.
+struct leave_key {
+  std::string key;
+  std::string session;
+  bool hands_over = false;
+};
+
+/// The session holds the exclusive key from now on. Refused if the key has had another holder since `last_holder`.
+struct pass_key {
+  std::string key;
+  std::string session;
+  std::uint64_t last_holder = 0;
+};
+
+/// Ends the lease that the orders of an exclusive key have, unless a node beside `nodes` holds it by now.
+struct end_key_lease {
+  std::string key;
+  std::uint64_t last_holder = 0;
+  std::vector<std::string> nodes{};
+  std::string why{};
+};
+
+/// The host of this holder is to stop it cleanly, so that a better placed copy gets the key.
+struct recall_holder {
+  std::string key;
+  std::uint64_t holder = 0;
+  std::string why{};
+};
+
+/// No successor of `last_holder` has come in time, so the key is flattened.
+struct desert_key {
+  std::string key;
+  std::uint64_t last_holder = 0;
+};
+
+/// Refused unless `lease` is the key's holder, or a lease of a key that is not exclusive.
+struct save_value {
+  std::string key;
+  saved_value saved{};
+};
+
+struct clear_value {
+  std::string key;
+};
+
+/// The runner at the sending node runs this copy of the key's program. Without a copy, the runner has gone.
+struct offer_program {
+  std::string key;
+  std::string copy{};
+  std::string version{};
+};
+
+/// A copy has exited at the sending node. More than `intensity` failures within `period_ms` halt the key.
+struct end_program {
+  std::string key;
+  std::string copy{};
+  program_exit exit{};
+  bool was_asked = false; // to stop, so this is no failure
+  bool is_clean = false;  // a waiting copy may take its orders over
+  std::uint64_t intensity = 0;
+  std::int64_t period_ms = 0;
+};
+
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
                          set_position, flatten, flatten_progress, loss_reached, book_profit, book_values,
-                         outside_changed, pool_replaced, close_for_stop, bind_pools, bind_units>;
+                         outside_changed, pool_replaced, close_for_stop, bind_pools, bind_units, leave_key, pass_key,
+                         end_key_lease, recall_holder, desert_key, save_value, clear_value, offer_program, end_program>;
 
 } // namespace command
 

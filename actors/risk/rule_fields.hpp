@@ -13,7 +13,8 @@ template<class Archive>
 void fields(Archive& all, strategy_key& of) {
   std::string secret{of.secret.reveal()};
   all(of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id, of.created_ms,
-      of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max, of.has_implied_pools);
+      of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max, of.has_implied_pools, of.is_exclusive,
+      of.successor_within_ms);
   if constexpr (Archive::is_reading)
     of.secret = base::secret{std::move(secret)};
 }
@@ -29,8 +30,14 @@ CAFNODE_STORED(position_entry, of.scope, of.pool, of.instrument, of.correction, 
 CAFNODE_STORED(outside_entry, of.beside, of.pools, of.read_ms, of.traded_ms, of.latest_ids)
 CAFNODE_STORED(position_book::move, of.account, of.instrument, of.id, of.change, of.at_ms)
 CAFNODE_STORED(position_book, of.rows_, of.moves_, of.last_, of.outside_, of.successors_)
+CAFNODE_STORED(saved_value, of.text, of.lease, of.sequence, of.at_ms)
+CAFNODE_STORED(program_exit, of.how, of.at_ms, of.output)
+CAFNODE_STORED(program_host, of.is_offered, of.copy, of.version, of.has_held, of.last_exit)
+CAFNODE_STORED(key_line, of.lease, of.holder, of.last_holder, of.why_recalled, of.is_deserted, of.hosts, of.failures_ms,
+               of.why_given_up)
 CAFNODE_STORED(rule_book, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-               of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_)
+               of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_,
+               of.lines_, of.holders_ended_, of.saved_)
 CAFNODE_STORED(rate_meters::meter, of.spent, of.at_ms)
 CAFNODE_STORED(rate_meters, of.meters_)
 CAFNODE_STORED(reserve, of.scope, of.instrument, of.kind, of.amount, of.unit_size)

@@ -180,6 +180,10 @@ std::vector<std::string> verify(const rule_book& rules, const orders::order_reco
   for (const auto& [number, lease] : rules.leases())
     if (number > rules.last_lease() || lease.holders.empty() || rules.find_key(lease.key) == nullptr)
       findings.push_back(fmt::format("lease {} of the key {}", number, lease.key));
+  for (const auto& [key, line] : rules.lines())
+    if (const auto* lease = entry_of(rules.leases(), line.lease);
+        lease != nullptr ? lease->key != key : line.lease != 0 || line.holder != 0)
+      findings.push_back("the holder of the key " + key);
   for (const auto& [scope, flatten] : rules.flattens())
     if (!rules.halts().contains(scope))
       findings.push_back("the halt of the flatten of " + scope);

@@ -278,6 +278,7 @@ void order_gate::attend() {
     return;
   auto& is = *parts_;
   context_->orders->take_wishes();
+  is.edits.refuse_fenced();
   // A change is handed out once, and the successor must not miss it. This gate only finishes its own requests.
   if (is_replaced(*context_, *this)) {
     is.cancels.serve();

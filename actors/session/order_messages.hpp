@@ -85,6 +85,7 @@ struct edit_order {
   std::int64_t asked_ms = 0;                    // Unix time at which its user asked; 0: now
   bool is_early = false;                        // as of place_order
   std::optional<base::numeric> trigger_price{}; // of a stop that has not fired
+  std::uint64_t holder = 0;                     // as of orders::order_origin
 };
 
 /// Cancels an order. It is marked unwanted at once and for good, so it is never placed again, and the cancel is sent
@@ -92,8 +93,9 @@ struct edit_order {
 struct cancel_order {
   std::string name; // the user's id, a label, or the exchange's id
   std::chrono::milliseconds waits_at_most = budget_wait_max;
-  bool is_early = false; // as of place_order
-  std::string note{};    // why the node itself cancels it: see orders::intent
+  bool is_early = false;    // as of place_order
+  std::string note{};       // why the node itself cancels it: see orders::intent
+  std::uint64_t holder = 0; // as of orders::order_origin
 };
 
 /// Cancels all matching orders of the connection, as cancel_order does. Answered with orders_marked.

@@ -214,6 +214,13 @@ void service_tree::add_gateway(process::home* home, gateway::gateway_service& se
       sole_worker("server", {}, std::bind_front(&gateway::gateway_service::spawn_server, &service)));
   plan.children.push_back(dispatcher_of(std::move(orders), {})); // it stops first, so the server passes on its answers
   add(branch_of(std::move(plan), home));
+  supervision::child_spec programs;
+  programs.id = "programs";
+  programs.type = supervision::child_type::supervisor;
+  programs.start = [&service, home, plan = plan_below("programs", "programs")](process::process_base& parent) {
+    return service.start_programs(parent.system(), home, plan);
+  };
+  add(std::move(programs));
 }
 
 void service_tree::start() {

@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup egress history setup check init rotate manual topology)
+foreach(part IN ITEMS backup egress history setup check init rotate manual topology program)
   include(${part}.cmake OPTIONAL)
 endforeach()
 

@@ -12,6 +12,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <dirent.h>
 #include <memory>
 #include <numeric>
@@ -277,6 +278,11 @@ found find_node(const node_wish& wish, const std::vector<std::string>& folders, 
   for (const auto& [name, fault] : absent)
     list->pass_over(name, fault.message);
   return chosen_from(list, how);
+}
+
+base::result<node_address, ctl_fault> find(const node_wish& wish, const node_choice& how) {
+  const auto folders = net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
+  return find_node(wish, folders, how);
 }
 
 } // namespace cafnode::ctl

@@ -34,6 +34,9 @@ struct node_choice {
 [[nodiscard]] base::result<node_address, ctl_fault>
 find_node(const node_wish& wish, const std::vector<std::string>& folders, const node_choice& how = {});
 
+/// `find_node` in the folders where this user's nodes keep their sockets.
+[[nodiscard]] base::result<node_address, ctl_fault> find(const node_wish& wish, const node_choice& how);
+
 /// The addresses that `text` names, as split_addresses gives them. The path of a socket that exists is never split.
 [[nodiscard]] base::result<std::vector<std::string>, std::string> addresses_in(const std::string& text);
 

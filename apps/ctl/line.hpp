@@ -72,6 +72,9 @@ void add_positions(CLI::App& app, line& said);
 /// The commands about strategies, risk and market data.
 void add_strategies(CLI::App& app, line& said);
 
+/// `program serve`, `ls` and `logs`.
+void add_programs(CLI::App& app, line& said);
+
 /// `backup save`, `inspect` and `restore`.
 void add_backup(CLI::App& app, line& said);
 

@@ -4,7 +4,6 @@
 #include "apps/ctl/line.hpp"
 #include "apps/ctl/output.hpp"
 #include "runtime/base/standard_output.hpp"
-#include "runtime/net/local_folders.hpp"
 #include "runtime/terminal/screen.hpp"
 
 #include <CLI/CLI.hpp>
@@ -172,11 +171,6 @@ std::string wrong_together(const line& said) {
   return said.market && said.order.post_only ? "a market order trades at once: it takes no --post-only" : "";
 }
 
-base::result<node_address, ctl_fault> find(const node_wish& wish, const node_choice& how) {
-  const auto folders = net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
-  return find_node(wish, folders, how);
-}
-
 /// Whether the command would change whichever node takes it, so that the next address would mean another thing.
 bool changes_asked_node(const CLI::App& app, const line& said) {
   const auto is = [&app](const char* group, const char* command) {
@@ -267,7 +261,8 @@ int parse_and_run(CLI::App& app, line& said, int count, char** words) {
   std::vector<std::string> behind(words + 1, words + count);
   spell_sizes_out(behind);
   const bool as_json = wants_json(count, words);
-  if (const std::string empty = empty_option(behind); !empty.empty())
+  // What follows `--` is a program's own command line.
+  if (const std::string empty = empty_option({behind.begin(), std::ranges::find(behind, "--")}); !empty.empty())
     return refuse({exit_code::usage, "usage", empty + " is empty", "give it a value, or leave it out"}, as_json);
   try {
     app.parse(std::vector<std::string>(behind.rbegin(), behind.rend()));
@@ -313,6 +308,7 @@ int run(int count, char** words) {
   add_positions(app, said);
   add_alarms(app, said);
   add_strategies(app, said);
+  add_programs(app, said);
   add_nodes(app, said);
   add_pools(app, said);
   add_topology(app, said);

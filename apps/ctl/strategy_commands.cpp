@@ -113,6 +113,10 @@ object key_fields(const key_options& wanted) {
     body["may_set_leverage"] = true;
   if (!wanted.flatten_on_lease_end.empty())
     body["flatten_on_lease_end_percent"] = without_sign(wanted.flatten_on_lease_end, '%');
+  if (wanted.is_exclusive)
+    body["exclusive"] = true;
+  if (const auto within = parse_span_or_off(wanted.successor_within))
+    body["successor_within_ms"] = within->count();
   add_limit_fields(body, wanted.limits);
   return body;
 }
@@ -195,6 +199,11 @@ exit_code revoke_key(const options& chosen, const std::string& name) {
   const auto said = client{chosen.where, chosen.timeout}.change("DELETE", "/api/v1/keys/" + percent_encoded(name));
   return tell_change(chosen, said,
                      fmt::format("key {} is revoked, and its orders are being cancelled\n", base::to_lower(name)));
+}
+
+exit_code clear_saved_value(const options& chosen, const std::string& name) {
+  return tell_change(chosen, post_rule(chosen, "/api/v1/keys/" + percent_encoded(name) + "/clear-saved", {}),
+                     fmt::format("key {} has no saved value now\n", base::to_lower(name)));
 }
 
 exit_code change_limits(const options& chosen, const rule_scope& scope, const limit_options& limits, bool clears) {

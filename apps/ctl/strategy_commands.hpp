@@ -40,6 +40,8 @@ struct key_options {
   bool may_set_leverage = false;
   std::string max_leverage;
   std::string flatten_on_lease_end{};
+  bool is_exclusive = false;
+  std::string successor_within{};
 };
 
 struct halt_options {
@@ -91,6 +93,7 @@ struct market_options {
 [[nodiscard]] exit_code list_keys(const options& chosen);
 [[nodiscard]] exit_code show_key(const options& chosen, const std::string& name);
 [[nodiscard]] exit_code revoke_key(const options& chosen, const std::string& name);
+[[nodiscard]] exit_code clear_saved_value(const options& chosen, const std::string& name);
 [[nodiscard]] exit_code change_limits(const options& chosen, const rule_scope& scope, const limit_options& limits,
                                       bool clears);
 [[nodiscard]] exit_code list_limits(const options& chosen);

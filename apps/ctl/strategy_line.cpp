@@ -76,11 +76,27 @@ void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
   whose->require_option(1);
 }
 
-void add_keys(CLI::App& app, line& said) {
+void add_holder_options(CLI::App& create, key_options& wanted) {
+  auto* exclusive = create.add_flag("--exclusive", wanted.is_exclusive,
+                                    "One process holds the key at a time, and other copies wait to take it over");
+  auto* flatten =
+      create
+          .add_option(
+              "--flatten-on-lease-end", wanted.flatten_on_lease_end,
+              "When the key's last strategy leaves, dies or hangs, flatten within this percentage of the mark price")
+          ->check(check_text);
+  create
+      .add_option("--successor-within", wanted.successor_within,
+                  "Before that flatten, wait so long for another copy to take an exclusive key; by default 10s")
+      ->check(check_span_or_off)
+      ->needs(exclusive)
+      ->needs(flatten);
+}
+
+void add_key_creation(CLI::App& keys, line& said) {
   const auto wanted = std::make_shared<key_options>();
-  auto* keys = add_group(app, "key", "The keys with which strategies log in at any node");
   auto* create = add(
-      *keys, "create", "Make a key, and show its secret once",
+      keys, "create", "Make a key, and show its secret once",
       [wanted](const line& with) { return create_key(with.chosen, *wanted); }, said);
   create->add_option("KEY", wanted->name, "The key's name: letters, digits and '-'")->required()->check(check_text);
   create
@@ -109,13 +125,13 @@ void add_keys(CLI::App& app, line& said) {
                    "The key may set the leverage of its pools' accounts");
   create->add_option("--max-leverage", wanted->max_leverage, "As --may-set-leverage, but only up to this value")
       ->check(check_text);
-  create
-      ->add_option(
-          "--flatten-on-lease-end", wanted->flatten_on_lease_end,
-          "When the key's last strategy leaves, dies or hangs, flatten within this percentage of the mark price")
-      ->check(check_text);
+  add_holder_options(*create, *wanted);
   add_limit_options(*create, wanted->limits);
+}
 
+void add_keys(CLI::App& app, line& said) {
+  auto* keys = add_group(app, "key", "The keys with which strategies log in at any node");
+  add_key_creation(*keys, said);
   add_watch(*add(
                 *keys, "ls", "List all keys, and the nodes at which their strategies are logged in",
                 [](const line& with) { return list_keys(with.chosen); }, said),
@@ -130,6 +146,10 @@ void add_keys(CLI::App& app, line& said) {
       *keys, "revoke", "Revoke a key: close its sockets, and cancel its orders",
       [](const line& with) { return revoke_key(with.chosen, with.key); }, said);
   revoke->add_option("KEY", said.key, "The key's name")->required()->check(check_text);
+  auto* clear = add(
+      *keys, "clear-saved", "Delete the value that a key's strategy has saved",
+      [](const line& with) { return clear_saved_value(with.chosen, with.key); }, said);
+  clear->add_option("KEY", said.key, "The key's name")->required()->check(check_text);
 }
 
 void add_limits(CLI::App& app, line& said) {

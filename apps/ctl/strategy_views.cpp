@@ -32,6 +32,11 @@ cell key_state(received<api::strategy_key> key, received<api::strategies> strate
   if (!strictest.empty())
     return {strictest, tint::bad};
   const auto sessions = key.sessions();
+  if (key.exclusive().get()) {
+    const auto waiting = std::ranges::count_if(sessions, [](auto session) { return session.waiting().get(); });
+    const bool is_held = std::cmp_less(waiting, sessions.size());
+    return {fmt::format("{}, {} waiting", is_held ? "held" : "not held", waiting), is_held ? tint::good : tint::warn};
+  }
   if (sessions.empty())
     return {key.open_orders().get() == 0 ? "idle" : key.lease_ms().get() == 0 ? "active" : "cancelling"};
   const bool is_lost = std::ranges::all_of(sessions, [](auto each) { return each.node_lost().get(); });
@@ -42,7 +47,7 @@ std::string session_nodes(received<api::strategy_key> key) {
   std::string out;
   for (const auto each : key.sessions())
     if (const auto nodes = comma_list(each.nodes(), ",");
-        !each.node_lost().get() && out.find(nodes) == std::string::npos)
+        !each.node_lost().get() && !each.waiting().get() && out.find(nodes) == std::string::npos)
       out += (out.empty() ? "" : ",") + nodes;
   return out.empty() ? "-" : out;
 }
@@ -169,6 +174,7 @@ std::string key_text(received<api::strategy_key> key, const look& how) {
   return fmt::format("key    {}{}\npools  {}\n\n{}", text_of(key.name()),
                      key.revoked().get()          ? " (revoked)"
                      : key.may_trade().is_false() ? " (read-only)"
+                     : key.exclusive().get()      ? " (exclusive)"
                                                   : "",
                      key.pools().empty() ? "all" : comma_list(key.pools(), ", "), tables.text(how));
 }

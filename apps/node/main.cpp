@@ -196,6 +196,10 @@ int parse_and_run(int argc, char** argv) {
       ->preparse_callback([](std::size_t) {
         throw CLI::ValidationError{"demo", "must come first: caf-node demo --help"};
       });
+  app.add_subcommand("maker", "Run the example strategy, or your own after `--`, as a program of the local trial")
+      ->preparse_callback([](std::size_t) {
+        throw CLI::ValidationError{"maker", "must come first: caf-node maker --help"};
+      });
   try {
     refuse_empty(argc, argv);
     app.parse(argc, argv);
@@ -232,6 +236,11 @@ int main(int argc, char** argv) {
   try {
     if (argc > 1 && std::string_view{argv[1]} == "demo")
       return cafnode::node::run_demo(std::vector<std::string>(argv + 2, argv + argc));
+    if (argc > 1 && std::string_view{argv[1]} == "maker") {
+      std::vector<std::string> arguments{"--maker"};
+      arguments.insert(arguments.end(), argv + 2, argv + argc);
+      return cafnode::node::run_demo(arguments);
+    }
     return cafnode::node::parse_and_run(argc, argv);
   } catch (const std::system_error& refused) {
     std::fprintf(stderr,

@@ -26,7 +26,11 @@ control::supervisor_profiles expected_supervisors(const conf::node_config& confi
                                    {services},
                                    {services + "/trading"},
                                    {services + "/gateway"},
-                                   {services + "/gateway/connections", "", strategy::simple_one_for_one}};
+                                   {services + "/gateway/connections", "", strategy::simple_one_for_one},
+                                   {services + "/programs", "", strategy::simple_one_for_one}};
+  for (const auto& rule : config.supervisors) // only a running node knows its programs
+    if (const auto at = rule.name.find("programs/"); at != std::string::npos)
+      all.push_back({services + "/" + rule.name.substr(at), "program"});
   for (const auto& exchange : config.exchanges)
     for (const auto& entry : exchange.connections)
       if (entry.is_pool)

@@ -105,6 +105,7 @@ struct account_plan {
   std::vector<account_event> events{};
   bool tries_protection = false; // instead of those events
   bool tries_takeover = false;   // likewise
+  bool tries_succession = false; // likewise
   bool tries_restore = false;    // likewise
   bool tries_amounts = false;    // likewise
   /// Each list begins together with the loss of a node, in this order.

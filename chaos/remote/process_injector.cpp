@@ -59,22 +59,21 @@ void process_injector::strike_nodes(const fault_order& order, injected_fault& do
 void process_injector::send_signal(std::size_t index, const fault_order& order, injected_fault& done) {
   auto& node = nodes_[index];
   auto& poller = cluster_.poller_of(node.name);
-  auto& child = launcher_.node_program(index);
   const auto now_us = cluster_.now_us();
   const auto until_us =
       now_us + (order.lasts.count() > 0 ? std::chrono::microseconds{order.lasts}.count() : log_second);
   if (order.type == "freeze_node") {
     poller.expect_silence(INT64_MAX);
-    child.signal(SIGSTOP);
+    signal_host(index, SIGSTOP);
     node.resume_us = std::max(until_us, node.resume_us.value_or(until_us));
   } else if (order.type == "kill_node") {
     poller.expect_silence(INT64_MAX);
-    child.signal(SIGKILL); // `tick` reaps it: the nodes of a region must die together
+    signal_host(index, SIGKILL); // `tick` reaps it: the nodes of a region must die together
     poller.mark_down(now_us, "it was killed");
     node.resume_us.reset();
     node.restart_us = until_us;
   } else {
-    child.signal(SIGTERM);
+    signal_host(index, SIGTERM);
     node.restart_us = until_us;
   }
   done.at_us = now_us;
@@ -88,8 +87,16 @@ void process_injector::send_signal(std::size_t index, const fault_order& order, 
   });
 }
 
+void process_injector::signal_host(std::size_t index, int number) {
+  launcher_.node_program(index).signal(number);
+  if (auto* makers = launcher_.makers(); makers != nullptr && number == SIGTERM)
+    makers->runner(index).signal(number); // it ends its copy in order
+  else if (makers != nullptr)
+    makers->runner(index).signal_family(number);
+}
+
 void process_injector::resume(std::size_t index) {
-  launcher_.node_program(index).signal(SIGCONT);
+  signal_host(index, SIGCONT);
   nodes_[index].resume_us.reset();
   cluster_.poller_of(nodes_[index].name).end_silence();
 }
@@ -100,6 +107,8 @@ void process_injector::tick() {
     auto& node = nodes_[index];
     if (now_us >= node.resume_us.value_or(INT64_MAX))
       resume(index);
+    if (auto* makers = launcher_.makers(); makers != nullptr && !node.restart_us && !node.resume_us)
+      static_cast<void>(makers->keep_running(index)); // it has started in the same way before
     if (launcher_.node_program(index).is_running())
       continue; // also a node that is still stopping
     auto& poller = cluster_.poller_of(node.name);

@@ -38,6 +38,8 @@ private:
 
   void strike_nodes(const fault_order& order, injected_fault& done);
   void send_signal(std::size_t index, const fault_order& order, injected_fault& done);
+  /// A fault of a node is one of its host, so the stage's program gets the signal too.
+  void signal_host(std::size_t index, int number);
   void resume(std::size_t index);
   void fill_disk(std::size_t index, const fault_order& order, injected_fault& done);
   void strike_network(const fault_order& order, injected_fault& done);

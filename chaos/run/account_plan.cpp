@@ -97,4 +97,19 @@ run_plan draw_takeover_plan(std::uint64_t seed, conf::venue venue) {
   return plan;
 }
 
+run_plan draw_succession_plan(std::uint64_t seed, conf::venue venue) {
+  auto plan = draw_takeover_plan(seed, venue);
+  auto chance = stream(seed, "succession plan");
+  if (chance.chance(1, 2))
+    plan.world.pool->rules.durability = conf::pool_durability::quorum;
+  plan.account = account_plan{.tries_succession = true};
+  if (chance.chance(1, 2))
+    return plan;
+  auto& storm = plan.account->storms.emplace_back();
+  for (auto count = chance.between(1, 3); std::ssize(storm) < count;)
+    if (auto fault = draw_storm_fault(chance, plan.world); fault.type != "others_cancel") // it would pass for a copy's
+      storm.push_back(std::move(fault));
+  return plan;
+}
+
 } // namespace cafnode::chaos

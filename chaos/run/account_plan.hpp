@@ -13,4 +13,7 @@ namespace cafnode::chaos {
 /// Three nodes with the default settings and rate limits, for `caf-chaos takeover`.
 [[nodiscard]] run_plan draw_takeover_plan(std::uint64_t seed, conf::venue venue);
 
+/// The same nodes with either durability, and further faults in half of the runs, for `caf-chaos succession`.
+[[nodiscard]] run_plan draw_succession_plan(std::uint64_t seed, conf::venue venue);
+
 } // namespace cafnode::chaos

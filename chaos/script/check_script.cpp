@@ -48,7 +48,8 @@ void each_check(const script& made, const std::function<void(const script_check&
 /// The simulation has neither a node's metrics, nor the telemetry that reports on its log and its journal.
 bool needs_processes(const script_check& check) {
   return check.subject == looks_at::metric ||
-         (check.subject == looks_at::event && (check.name == "log_failing" || check.name == "journal_alarm"));
+         (check.subject == looks_at::event && (check.name == "log_failing" || check.name == "journal_alarm" ||
+                                               subject_of_event(check.name) == event_subject::key));
 }
 
 std::string hint_for(std::string_view target, const std::vector<std::string>& names) {
@@ -188,6 +189,8 @@ private:
       return check_egress_event(check);
     if (needs_processes(check) && world_ == simulation)
       return refuse(check.where, fmt::format("{} never comes in the simulation", check.name));
+    if (sort == event_subject::key)
+      return check_key_event(check);
     if (sort == event_subject::node && check.name != "node_down" && check.name != "node_up" && there_.nodes.size() < 2)
       return refuse_alone(check.where);
     const auto subjects = possible_subjects(*sort, there_);
@@ -209,6 +212,15 @@ private:
       refuse(one.where, fmt::format("{} never comes without proxies", one.name), "add 'stage: {proxies: 3}'");
     else if (!one.of.empty())
       refuse(one.where, fmt::format("{} is counted for all proxies together", one.name), "take 'of' out");
+  }
+
+  void check_key_event(const script_check& check) {
+    const auto is_program = [](const std::string& actor) { return actor.contains("services/programs/"); };
+    if (std::ranges::none_of(there_.actors, is_program))
+      refuse(check.where, fmt::format("{} never comes without a program", check.name),
+             there_.is_running ? "`cafctl program serve` offers one" : "add 'program: true' to the stage");
+    else if (!check.of.empty())
+      refuse(check.where, fmt::format("{} is counted for all keys together", check.name), "take 'of' out");
   }
 
   void check_view(const script_check& one) {

@@ -65,10 +65,14 @@ std::vector<std::string> planned_services(const script_stage& stage, std::string
     paths.insert(paths.end(), {"cluster", "cluster/agent", "cluster/config", "cluster/log", "cluster/pools",
                                "cluster/pools/keeper", "cluster/pools/placement", "cluster/pools/placement/controller",
                                "cluster/pools/sessions", "egress/shares"});
-  paths.insert(paths.end(), {"egress", "egress/checker", "egress/supplier", "services", "services/config_keeper",
-                             "services/gateway", "services/gateway/connections", "services/gateway/order_dispatcher",
-                             "services/gateway/server", "services/trading", "services/trading/lease_monitor",
-                             "services/trading/order_dispatcher", "services/trading/position_guard"});
+  paths.insert(paths.end(),
+               {"egress", "egress/checker", "egress/supplier", "services", "services/config_keeper", "services/gateway",
+                "services/gateway/connections", "services/gateway/order_dispatcher", "services/gateway/server",
+                "services/programs", "services/trading", "services/trading/lease_monitor",
+                "services/trading/order_dispatcher", "services/trading/position_guard"});
+  if (stage.has_program)
+    for (const std::string_view child : {"", "/process"})
+      paths.push_back(fmt::format("services/programs/{}{}", stage_program, child));
   paths.push_back(fmt::format("services/gateway/connections/{}.market_data", conf::word_of(stage.venue)));
   return paths;
 }

@@ -11,6 +11,9 @@
 
 namespace cafnode::chaos {
 
+/// The name of the stage's program, and of its key.
+inline constexpr std::string_view stage_program = "maker";
+
 /// What there is to be named: the nodes, their connections, and the paths of their supervisor trees.
 struct layout {
   std::vector<std::string> nodes;

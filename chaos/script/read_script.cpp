@@ -86,10 +86,11 @@ void read_proxies(const map_reader& in, script_stage& into) {
 }
 
 script_stage read_stage(const document_node& from, conf::venue venue, conf::fault_sink& sink) {
-  const map_reader in{from,
-                      "stage",
-                      sink,
-                      {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool", "proxies"}};
+  const map_reader in{
+      from,
+      "stage",
+      sink,
+      {"connections", "accounts", "exchange", "nodes", "distances", "placement", "pool", "proxies", "program"}};
   script_stage out;
   out.venue = venue;
   std::uint64_t connections = out.connections, accounts = out.accounts;
@@ -115,6 +116,9 @@ script_stage read_stage(const document_node& from, conf::venue venue, conf::faul
   if (out.pool && (nodes < 3 || accounts > 1 || connections >= out.pool->sessions_max))
     in.blame("pool", fault_code::contradiction,
              "a pool is for three nodes or more, one account, and 15 connections at most");
+  in.read("program", out.has_program);
+  if (out.has_program && !out.pool)
+    in.blame("program", fault_code::contradiction, "a program trades in a pool", "add 'nodes: 3' and 'pool: {}'");
   out.nodes = nodes;
   out.apart = distances_of(apart);
   read_proxies(in, out);

@@ -106,6 +106,7 @@ struct script_stage {
   std::optional<conf::pool_config> pool{}; // the connections are those of a pool, on whichever nodes
   std::size_t proxies = 0;                 // that all connections go through
   conf::venue venue = conf::venue::deribit;
+  bool has_program = false;     // on real processes, the shipped maker runs beside each node
   bool has_small_disks = false; // each node has a file system of its own, which disk_fills can fill
 };
 

@@ -95,6 +95,7 @@ object stage_schema() {
                  {"accounts", scalar("how many")},
                  {"nodes", scalar("how many")},
                  {"proxies", scalar("how many")},
+                 {"program", object{{"type", "boolean"}}},
                  {"exchange", object{{"type", "object"}}},
                  {"distances", one_of(distance_words)},
                  {"placement", one_of(std::array{"spread", "metro"})},

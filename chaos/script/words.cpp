@@ -42,6 +42,7 @@ event_table make_event_table() {
       {"connection_assigned", "connection_lost", "replaced", "replacement_failed", "connection_moved"});
   add(event_subject::pool,
       {"pool_degraded", "pool_recovered", "cover_held", "cover_ended", "cover_failed", "orders_given_up"});
+  add(event_subject::key, {"key_passed", "program_ended", "program_failed"});
   return table;
 }
 

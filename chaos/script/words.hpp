@@ -19,7 +19,17 @@ namespace cafnode::chaos {
 [[nodiscard]] const std::vector<std::string_view>& count_words();
 
 /// What the `subject` of an event names, and so what `of` may name.
-enum class event_subject : std::uint8_t { actor, supervisor, root, connection, pool_connection, pool, node, proxy };
+enum class event_subject : std::uint8_t {
+  actor,
+  supervisor,
+  root,
+  connection,
+  pool_connection,
+  pool,
+  node,
+  proxy,
+  key
+};
 
 /// None: scripts know no such event.
 [[nodiscard]] std::optional<event_subject> subject_of_event(std::string_view kind);

@@ -408,6 +408,22 @@ inline constexpr std::array takeover_mutants{
         .on("bybit"),
 };
 
+/// Those of `caf-chaos succession`.
+inline constexpr std::array succession_mutants{
+    driver::mutant{"old_holder_unfenced", "actors/risk/order_check.cpp",
+                   "lets the log and the gates take an old holder's request", "old_holder_acted"},
+    driver::mutant{"save_unfenced", "actors/risk/lease_editor.cpp", "lets an old holder save", "old_holder_acted"},
+    driver::mutant{"stop_cancelled_beside_log", "trading/pools/order_router_choice.cpp",
+                   "lets a node that is cut off cancel a holder's protective stop", "old_holder_acted"},
+    driver::mutant{"key_passed_at_once", "actors/risk/key_planner.cpp",
+                   "passes a key on while a request of its last holder is under way", "old_holder_acted"}
+        .on("bybit"),
+    driver::mutant{"lost_holder_kept", "actors/risk/key_planner.cpp",
+                   "lets a copy wait for the whole lease of a holder whose host is lost", "succession_slow"},
+    driver::mutant{"orders_not_handed_over", "actors/risk/lease_editor.cpp", "cancels the orders at a clean exit",
+                   "handover_gap"},
+};
+
 /// Those of `caf-chaos stops`.
 inline constexpr std::array stop_mutants{
     driver::mutant{"fired_stop_waits_again", "actors/orders/stop_rules.cpp",

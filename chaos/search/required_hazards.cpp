@@ -10,6 +10,7 @@
 #include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/restore_trial.hpp"
 #include "chaos/strategies/stop_checker.hpp"
+#include "chaos/strategies/succession_trial.hpp"
 #include "chaos/strategies/takeover_trial.hpp"
 
 namespace cafnode::chaos {
@@ -34,6 +35,10 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
     add(protection_hazards, 40);
     add(restore_hazards, 10);
     add(amount_hazards, 40);
+    return all;
+  }
+  if (choice.kind == run_kind::succession) {
+    add(succession_hazards, 20);
     return all;
   }
   if (choice.kind == run_kind::takeover) {

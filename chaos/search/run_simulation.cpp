@@ -24,7 +24,7 @@ namespace {
 /// The rules of orders see nothing of such a run.
 bool has_own_rules(run_kind kind) {
   return kind == run_kind::stops || kind == run_kind::accounts || kind == run_kind::protection ||
-         kind == run_kind::takeover;
+         kind == run_kind::takeover || kind == run_kind::succession;
 }
 
 /// By chance, a lease runs out without a master about once in a thousand runs. A sweep of that size must not miss it.
@@ -42,6 +42,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
     return draw_account_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::protection)
     return draw_protection_plan(wanted.seed, size.venue);
+  if (choice.kind == run_kind::succession)
+    return draw_succession_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::takeover)
     return draw_takeover_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::stops)
@@ -127,6 +129,12 @@ driver::simulation_info run_simulation::info() const {
             .mutants = protection_mutants,
             .seeds = 100,
             .hunt_seeds = 100};
+  case run_kind::succession:
+    return {.name = "succession",
+            .help = "Simulate two copies of a strategy with one exclusive key, of which the older never gives up",
+            .mutants = succession_mutants,
+            .seeds = 50,
+            .hunt_seeds = 200};
   case run_kind::takeover:
     return {.name = "takeover",
             .help = "Simulate the loss of a direct pool's home, with bounds on a strategy's cancel and exit",

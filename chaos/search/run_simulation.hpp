@@ -7,7 +7,7 @@
 namespace cafnode::chaos {
 
 /// The commands `sim`, `pools`, `etcd` and `hedges`. They differ in the plans that they draw.
-enum class run_kind : std::uint8_t { nodes, pools, etcd, hedges, stops, accounts, protection, takeover };
+enum class run_kind : std::uint8_t { nodes, pools, etcd, hedges, stops, accounts, protection, takeover, succession };
 
 struct run_choice {
   run_kind kind = run_kind::nodes;

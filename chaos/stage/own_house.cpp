@@ -211,6 +211,16 @@ std::string own_house::start_nodes() {
   return {};
 }
 
+std::string own_house::start_makers() {
+  if (!plan_.stage.has_program)
+    return {};
+  std::vector<own_makers::host> hosts;
+  for (std::size_t place = 0; place < nodes_.size(); ++place)
+    hosts.push_back({node(place), file_of(plan_, place, "maker", ".log")});
+  makers_ = std::make_unique<own_makers>(plan_.programs, plan_.folder, std::move(hosts));
+  return makers_->start();
+}
+
 base::result<own_house, std::string> own_house::open(house_plan plan) {
   own_house made{std::move(plan)};
   std::error_code bad;
@@ -223,8 +233,8 @@ base::result<own_house, std::string> own_house::open(house_plan plan) {
   }
   if (bad)
     return base::failure{fmt::format("{} cannot be used: {}", made.plan_.folder.string(), bad.message())};
-  for (auto start :
-       {&own_house::mount_disks, &own_house::start_exchange, &own_house::start_shim, &own_house::start_nodes})
+  for (auto start : {&own_house::mount_disks, &own_house::start_exchange, &own_house::start_shim,
+                     &own_house::start_nodes, &own_house::start_makers})
     if (auto why = (made.*start)(); !why.empty())
       return base::failure{std::move(why)};
   return made;

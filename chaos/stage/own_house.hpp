@@ -3,7 +3,7 @@
 #include "chaos/script/script.hpp"
 #include "chaos/shim/link_shim.hpp"
 #include "chaos/shim/proxy_shim.hpp"
-#include "chaos/stage/program.hpp"
+#include "chaos/stage/own_makers.hpp"
 #include "chaos/stage/small_disk.hpp"
 #include "runtime/base/result.hpp"
 
@@ -55,6 +55,9 @@ public:
 
   [[nodiscard]] program& node_program(std::size_t place) noexcept { return nodes_[place]; }
 
+  /// Null: the stage has no program.
+  [[nodiscard]] own_makers* makers() noexcept { return makers_.get(); }
+
   /// Null: the stage has no small disks.
   [[nodiscard]] small_disk* disk(std::size_t place) noexcept { return disks_.empty() ? nullptr : disks_[place].get(); }
 
@@ -69,6 +72,7 @@ private:
   [[nodiscard]] std::string start_proxies(std::uint16_t exchange_port);
   [[nodiscard]] std::string start_shim();
   [[nodiscard]] std::string start_nodes();
+  [[nodiscard]] std::string start_makers();
 
   house_plan plan_;
   std::vector<std::unique_ptr<small_disk>> disks_;
@@ -76,6 +80,7 @@ private:
   std::unique_ptr<link_shim> shim_;
   std::unique_ptr<proxy_shim> proxies_;
   std::vector<program> nodes_; // end before what they talk to
+  std::unique_ptr<own_makers> makers_;
   std::string exchange_control_;
 };
 

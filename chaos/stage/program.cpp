@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstring>
 #include <fcntl.h>
+#include <fstream>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -108,6 +109,21 @@ bool program::is_running() {
 void program::signal(int number) const {
   if (id_ != 0)
     ::kill(id_, number);
+}
+
+std::vector<pid_t> program::family() const {
+  std::vector<pid_t> members(id_ != 0 ? 1 : 0, id_);
+  for (std::size_t parent = 0; parent < members.size(); ++parent) {
+    std::ifstream children{fmt::format("/proc/{0}/task/{0}/children", members[parent])};
+    for (pid_t child = 0; children >> child;)
+      members.push_back(child);
+  }
+  return members;
+}
+
+void program::signal_family(int number) const {
+  for (const auto member : family())
+    ::kill(member, number);
 }
 
 void program::stop(std::chrono::milliseconds grace) {

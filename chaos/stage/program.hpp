@@ -38,6 +38,11 @@ public:
 
   void signal(int number) const;
 
+  /// It, and all that it has started: parents before their children.
+  [[nodiscard]] std::vector<pid_t> family() const;
+
+  void signal_family(int number) const;
+
   /// Asks it to end, and kills it when it has not by then.
   void stop(std::chrono::milliseconds grace);
 

@@ -9,6 +9,7 @@
 #include "chaos/strategies/amount_trial.hpp"
 #include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/restore_trial.hpp"
+#include "chaos/strategies/succession_trial.hpp"
 #include "chaos/strategies/takeover_trial.hpp"
 #include "sim/dialects/deribit/instruments.hpp"
 #include "trading/strategy_service.hpp"
@@ -348,6 +349,8 @@ strategy_findings try_account(world& where, const run_plan& plan, const account_
     return try_restore(where, plan, hooks);
   if (plan.account->tries_amounts)
     return try_amounts(where, plan, hooks);
+  if (plan.account->tries_succession)
+    return try_succession(where, plan, hooks);
   if (plan.account->tries_takeover)
     return try_takeover(where, plan, hooks);
   return plan.account->tries_protection ? try_protection(where, plan, hooks) : account_trial{where, plan, hooks}.run();

@@ -87,7 +87,8 @@ void gateway_client::tick() {
   keep_standby();
   if (!candidate_ && !(current_ && current_->is_ready) && now() >= dial_from_)
     dial();
-  if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_) {
+  if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_ &&
+      (login_.copy.empty() || login_.held != 0)) {
     seek_from_ = now() + seek_pause;
     next_node_ = *home_;
     dial();
@@ -119,7 +120,8 @@ void gateway_client::pause(base::time_point until) {
 
 std::unique_ptr<gateway_client::connection> gateway_client::open(std::size_t node,
                                                                  void (gateway_client::*on_open)(connection&)) {
-  auto opened = std::make_unique<connection>(connection{node % world_.computers().size()});
+  auto opened =
+      std::make_unique<connection>(connection{(login_.stays ? login_.node : node) % world_.computers().size()});
   auto& at = *opened;
   at.usable_by = now() + open_within;
   at.latency = socket_latencies.at(static_cast<std::size_t>(chance_.between(0, std::ssize(socket_latencies) - 1)));
@@ -160,6 +162,10 @@ boost::json::object gateway_client::begin_login(connection& at) {
     params["lease_ms"] = login_.lease.count();
   if (login_.is_early)
     params["early"] = true;
+  if (!login_.copy.empty()) {
+    params["copy"] = login_.copy;
+    params["lease"] = login_.held;
+  }
   return params;
 }
 
@@ -243,6 +249,8 @@ void gateway_client::close(std::unique_ptr<connection>& place, const std::string
 
 void gateway_client::note_lease(std::size_t node, std::uint64_t number, std::int64_t asked_us) {
   holders_[node] = now() + login_.lease;
+  if (!login_.copy.empty() && login_.held == 0)
+    login_.held = number;
   listener_.on_lease(node, number, asked_us);
 }
 
@@ -254,7 +262,7 @@ void gateway_client::keep_standby() {
     renew_from_ = now();
     subscribe(*current_, [] {}); // requests wait neither for this nor for the lease
   }
-  if (!current_ || !current_->is_ready)
+  if (!current_ || !current_->is_ready || login_.stays)
     return;
   if (standby_ && standby_->node == current_->node)
     close(standby_, "the second login is at the same node");
@@ -329,6 +337,8 @@ void gateway_client::on_message(connection& at, const std::string& text) {
   const auto& params = message.at("params").as_object();
   if (*method == "lease_ended")
     return listener_.on_lease_ended(params.at("lease").to_number<std::uint64_t>());
+  if (*method == "lease_granted")
+    return note_lease(at.node, params.at("lease").to_number<std::uint64_t>(), world_.age_us());
   if (*method == "connection")
     note_home(params);
   if (!params.contains("seq"))
@@ -380,6 +390,8 @@ void gateway_client::try_again(call_place call) {
     return finish(call);
   }
   auto params = call->wanted.params;
+  if (call->wanted.method == "lease.renew" && !login_.copy.empty())
+    params["lease"] = login_.held;
   if (auto* left = params.if_contains("timeout_ms"))
     *left = std::max<std::int64_t>(1, (call->deadline - now()) / 1ms);
   if (auto* is_first = call->wanted.params.if_contains("first"))

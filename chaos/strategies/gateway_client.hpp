@@ -39,6 +39,9 @@ struct client_login {
   std::uint64_t seed = 0;            // of nonces and latencies
   bool is_early = false;
   bool seeks_home = false;
+  std::string copy{};     // of an exclusive key; empty for any other
+  std::uint64_t held = 0; // the lease with which that copy has held the key. It never waits again
+  bool stays = false;     // it reaches only `node`
 };
 
 /// Is told what a gateway_client learns. It must not destroy the client from inside a call.
@@ -99,6 +102,9 @@ public:
   void move();
   /// Its process stands still until then.
   void pause(base::time_point until);
+
+  /// See client_login::held.
+  [[nodiscard]] std::uint64_t held() const noexcept { return login_.held; }
 
   /// Null: it is not connected.
   [[nodiscard]] memory_socket* socket() const noexcept;

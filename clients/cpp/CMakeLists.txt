@@ -7,7 +7,7 @@ cafnode_module(client INSTALL client PRECOMPILED net
   HEADERS client.hpp error.hpp options.hpp records.hpp requests.hpp task.hpp
           address.hpp connection.hpp decode.hpp inbox.hpp lease_renewer.hpp login.hpp market_buffer.hpp node_list.hpp
           order_calls.hpp order_merger.hpp order_table.hpp params.hpp position_table.hpp recent_map.hpp
-          record_fields.hpp request_tries.hpp session.hpp standby.hpp wakeup.hpp web_socket.hpp
+          record_fields.hpp request_tries.hpp session.hpp standby.hpp wakeup.hpp web_socket.hpp key_hold.hpp
   SOURCES address.cpp client.cpp connection.cpp inbox.cpp lease_renewer.cpp login.cpp market_buffer.cpp
           node_list.cpp options.cpp order_calls.cpp params.cpp position_table.cpp
           request_tries.cpp session.cpp standby.cpp wakeup.cpp web_socket.cpp $<TARGET_OBJECTS:cafnode_client_orders>

@@ -29,6 +29,28 @@ task<Value> keeping([[maybe_unused]] std::shared_ptr<void> state, task<Value> wo
   co_return co_await std::move(work);
 }
 
+task<outcome<done>> await_key(session& link, lease_renewer& renewer) {
+  auto& hold = link.events().hold();
+  if (hold.is_held())
+    co_return done{};
+  while (!hold.is_held() && !link.failure()) {
+    hold.wait_again();
+    renewer.renew_if_due();
+    co_await link.arrived().within(renewer.pause() / 2, [&] { return hold.is_held() || link.failure(); });
+  }
+  if (link.failure())
+    co_return base::failure{*link.failure()};
+  link.events().start_over();
+  co_return done{};
+}
+
+task<outcome<done>> start(session& link, lease_renewer& renewer) {
+  auto started = co_await link.start();
+  if (!started || !link.options().waits_for_key)
+    co_return started;
+  co_return co_await await_key(link, renewer);
+}
+
 template<class Value>
 auto field_reader(const char* name) {
   return [name](const json::value& result) { return read_field<Value>(result, name); };
@@ -44,11 +66,29 @@ client::~client() {
 }
 
 task<outcome<done>> client::connect() {
-  return keeping(parts_, parts_->link->start());
+  return keeping(parts_, start(*parts_->link, *parts_->renewer));
 }
 
-task<void> client::close() {
-  return keeping(parts_, parts_->link->stop());
+task<void> client::close(bool hands_over) {
+  return keeping(parts_, parts_->link->stop(hands_over));
+}
+
+task<outcome<done>> wait_for_key(client& node) {
+  return keeping(node.parts_, await_key(*node.parts_->link, *node.parts_->renewer));
+}
+
+task<outcome<done>> save(client& node, std::string state) {
+  json::object params;
+  params["value"] = state;
+  params["sequence"] = steady::now().time_since_epoch().count();
+  params["timeout_ms"] = 0;
+  const auto result = co_await node.call("state.save", std::move(params));
+  co_return read_result(result, [](const json::value&) { return done{}; });
+}
+
+task<outcome<std::optional<std::string>>> load(client& node) {
+  const auto result = co_await node.call("state.load", {});
+  co_return read_result(result, field_reader<std::optional<std::string>>("value"));
 }
 
 task<outcome<event>> client::next_event() {
@@ -74,7 +114,7 @@ task<outcome<std::optional<event>>> client::next_event(std::chrono::milliseconds
   renewer.renew_if_due();
   if (!link.events().empty() || within.count() <= 0) // the socket is read and written between two events
     co_await boost::asio::post(link.executor(), boost::asio::use_awaitable);
-  const auto has_news = [&link] { return link.failure() || !link.events().empty(); };
+  const auto has_news = [&link] { return link.failure() || !link.events().empty() || link.events().hold().is_lost(); };
   while (!has_news()) {
     const auto left = std::min<std::chrono::milliseconds>(within, std::chrono::years{1}) - (steady::now() - began);
     if (left.count() <= 0)
@@ -84,6 +124,8 @@ task<outcome<std::optional<event>>> client::next_event(std::chrono::milliseconds
   }
   if (link.failure())
     co_return base::failure{*link.failure()};
+  if (link.events().hold().is_lost())
+    co_return base::failure{key_hold::lost_error()};
   own->event_given_at = steady::now();
   co_return std::optional{link.events().take()};
 }

@@ -22,13 +22,14 @@ public:
   /// Without `close`, the orders rest until the lease runs out.
   ~client();
 
-  /// Checks the options, and logs in at the first node that answers.
+  /// Checks the options, and logs in at the first node that answers. See client_options::waits_for_key.
   [[nodiscard]] task<outcome<done>> connect();
   /// Logs out, which cancels the strategy's orders but for protective stops. It does not wait until they are gone;
-  /// `cancel_all` does.
-  [[nodiscard]] task<void> close();
+  /// `cancel_all` does. With `hands_over`, a copy that waits for the exclusive key gets the orders instead.
+  [[nodiscard]] task<void> close(bool hands_over = true);
 
-  /// Own orders and fills, each once and in order, and the newest market data. An error is final.
+  /// Own orders and fills, each once and in order, and the newest market data. An error is final, but for
+  /// `lease_ended`: this copy has lost its exclusive key, and may `wait_for_key`.
   ///
   /// Asking for the next event renews the lease, and so does waiting for any request. Nothing does in the
   /// background, so that a strategy that hangs loses its orders.
@@ -89,10 +90,21 @@ public:
 private:
   struct parts;
 
+  friend task<outcome<done>> wait_for_key(client& node);
+
   std::shared_ptr<parts> parts_; // shared with the calls that are open
 };
 
+/// Ends once this copy holds its exclusive key; at once for any other key. The events then begin with a snapshot, since
+/// the fills until then were the last holder's.
+[[nodiscard]] task<outcome<done>> wait_for_key(client& node);
+
 // Typed forms of `client::call`.
+
+/// Keeps a short UTF-8 text for whoever has the key next.
+[[nodiscard]] task<outcome<done>> save(client& node, std::string state);
+/// What the key has saved last; none: nothing.
+[[nodiscard]] task<outcome<std::optional<std::string>>> load(client& node);
 
 /// The key's positions with their profit, and the margin of its pools' accounts. Sums are in `currency`; empty: in the
 /// quote currency of the positions.

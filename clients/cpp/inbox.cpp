@@ -55,6 +55,10 @@ void inbox::notify(std::string_view method, const json::value& params) {
     take_own(params, true);
   } else if (method == "stale") {
     market_.put(read_as<stale>(params));
+  } else if (method == "lease_granted" || (method == "lease_ended" && hold_.lease() != 0)) {
+    const auto lease = read_field<std::uint64_t>(params, "lease");
+    method == "lease_granted" ? hold_.note_granted(lease) : hold_.note_ended(lease);
+    on_change_();
   } else if (method == "lease_ended" && read_field<std::uint64_t>(params, "lease") == lease_) {
     note_lease(std::nullopt);
   } else if (method == "halt") {
@@ -82,7 +86,10 @@ void inbox::take_response(const json::value& result) {
 }
 
 void inbox::note_lease(std::optional<std::uint64_t> lease) {
-  if (const auto before = std::exchange(lease_, lease); before && before != lease) {
+  if (hold_.is_exclusive()) {
+    hold_.note_granted(lease.value_or(0));
+    on_change_();
+  } else if (const auto before = std::exchange(lease_, lease); before && before != lease) {
     made_.emplace_back(lease_ended{});
     publish();
   }
@@ -173,14 +180,17 @@ snapshot inbox::whole_state() const {
 void inbox::publish() {
   own_.insert(own_.end(), std::make_move_iterator(made_.begin()), std::make_move_iterator(made_.end()));
   made_.clear();
-  if (own_.size() > own_max_) {
-    own_.assign(1, whole_state());
-    for (const auto& each : state_.halts)
-      own_.emplace_back(each.second);
-    for (const auto& each : state_.pools)
-      own_.emplace_back(each.second);
-  }
+  if (own_.size() > own_max_)
+    start_over();
   on_change_();
+}
+
+void inbox::start_over() {
+  own_.assign(1, whole_state());
+  for (const auto& each : state_.halts)
+    own_.emplace_back(each.second);
+  for (const auto& each : state_.pools)
+    own_.emplace_back(each.second);
 }
 
 } // namespace cafnode::strategy

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "clients/cpp/decode.hpp"
+#include "clients/cpp/key_hold.hpp"
 #include "clients/cpp/market_buffer.hpp"
 #include "clients/cpp/order_table.hpp"
 #include "clients/cpp/position_table.hpp"
@@ -37,6 +38,8 @@ public:
   void take_response(const json::value& result);
   /// Another number than before means that the last lease has ended, also if no node could say so.
   void note_lease(std::optional<std::uint64_t> lease);
+  /// A snapshot takes the place of the orders and fills that are unread.
+  void start_over();
   void mark_stale(stale why);
   /// At a change of nodes. Only trades have a gap for sure: each other channel begins with its whole state.
   void doubt_market(const topic& channel);
@@ -52,6 +55,8 @@ public:
   [[nodiscard]] const trading_state& state() const noexcept { return state_; }
 
   [[nodiscard]] market_buffer& market() noexcept { return market_; }
+
+  [[nodiscard]] key_hold& hold() noexcept { return hold_; }
 
   /// The parameters with which orders.subscribe continues.
   [[nodiscard]] json::object resume() const;
@@ -74,6 +79,7 @@ private:
   std::string stream_;
   std::uint64_t after_ = 0;
   std::optional<std::uint64_t> lease_;
+  key_hold hold_;
   /// The last news of each position, by its scope, key, pool and instrument.
   std::map<std::array<std::string, 4>, std::tuple<std::string, std::int64_t, bool, bool>> position_news_;
 };

@@ -46,6 +46,8 @@ json::object signed_login(const client_options& as) {
     params["lease_ms"] = as.lease->count();
   if (as.early)
     params["early"] = true;
+  if (!as.copy.empty())
+    params["copy"] = as.copy;
   return params;
 }
 
@@ -57,7 +59,7 @@ std::string random_name(std::size_t bytes) {
   return hex_of(drawn);
 }
 
-task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_standby) {
+task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_standby, std::uint64_t held) {
   const bool is_open = co_await at.open();
   if (!is_open)
     co_return base::failure{error{error_kind::refused, "not_live", at.close_reason()}};
@@ -65,16 +67,30 @@ task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_
   auto params = signed_login(as);
   if (is_standby)
     params["standby"] = true;
+  if (held != 0)
+    params["lease"] = held;
   connection::request login{at, "login", params};
   const auto result = co_await login.response(limit);
   co_return read_result(result, read_as<welcome>);
 }
 
-task<bool> log_out(connection& at) {
+task<bool> log_out(connection& at, bool hands_over) {
   auto limit = time_limit::patient(login_wait);
-  connection::request logout{at, "logout", {}};
+  json::object params;
+  params["hand_over"] = hands_over;
+  connection::request logout{at, "logout", params};
   const auto result = co_await logout.response(limit);
   co_return result.has_value();
+}
+
+task<bool> leave_key_at(const node_address& where, const tls_context& tls, const client_options& as, bool hands_over) {
+  const auto executor = co_await boost::asio::this_coro::executor;
+  const auto at = std::make_shared<connection>(executor, where, tls, [](std::string_view, const json::value&) {});
+  const on_exit closing{[&at] { at->close("the client is closed"); }};
+  const auto login = co_await log_in(*at, as, true);
+  if (!login)
+    co_return false;
+  co_return co_await log_out(*at, hands_over);
 }
 
 task<bool> log_out_at(const node_address& where, const tls_context& tls, const client_options& as,

@@ -20,8 +20,10 @@ std::string variable(const char* name, const char* otherwise = "") {
 
 outcome<client_options> options_from_environment() {
   constexpr std::size_t secret_bytes_max = 4'096;
-  client_options made{
-      .key = variable("CAF_KEY"), .secret = variable("CAF_SECRET"), .ca_file = variable("CAF_GATEWAY_CA")};
+  client_options made{.key = variable("CAF_KEY"),
+                      .secret = variable("CAF_SECRET"),
+                      .ca_file = variable("CAF_GATEWAY_CA"),
+                      .copy = variable("CAF_COPY")};
   if (const auto path = variable("CAF_SECRET_FILE"); !path.empty()) {
     std::ifstream file{path};
     made.secret.resize(secret_bytes_max);

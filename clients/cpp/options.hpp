@@ -28,9 +28,14 @@ struct client_options {
   bool early = true;
   /// Is told why a node is left, and the like. Empty: standard error.
   std::function<void(std::string_view)> warn{};
+  /// With an exclusive key, `connect` waits until this copy holds it. False: call `wait_for_key` before trading.
+  bool waits_for_key = true;
+  /// Names the process to its runner. Empty: a random name.
+  std::string copy{};
 };
 
-/// From CAF_GATEWAY (addresses), CAF_KEY, CAF_SECRET_FILE or CAF_SECRET, and CAF_GATEWAY_CA if it is set.
+/// From CAF_GATEWAY (addresses), CAF_KEY, CAF_SECRET_FILE or CAF_SECRET, and CAF_GATEWAY_CA and CAF_COPY if they are
+/// set.
 [[nodiscard]] outcome<client_options> options_from_environment();
 
 } // namespace cafnode::strategy

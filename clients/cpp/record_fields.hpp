@@ -26,6 +26,7 @@ struct welcome {
   bool early = false;
   std::vector<pool_entry> pools;
   std::optional<std::vector<gateway_entry>> gateways;
+  std::optional<std::string> copy; // only an exclusive key has it
 };
 
 struct position_row {
@@ -46,6 +47,7 @@ void each_field(gateway_entry& of, auto field) {
 void each_field(welcome& of, auto field) {
   field("node", of.node), field("may_trade", of.may_trade), field("ready", of.ready), field("lease_ms", of.lease_ms);
   field("lease", of.lease), field("early", of.early), field("pools", of.pools), field("gateways", of.gateways);
+  field("copy", of.copy);
 }
 
 void each_field(position_row& of, auto field) {

@@ -25,6 +25,19 @@ bool says_first(const json::object& params) {
   return first != nullptr && *first == true;
 }
 
+/// Whether only the holder of an exclusive key may ask for it.
+bool is_fenced(std::string_view method) {
+  return (method.starts_with("order.") && method != "order.get") || method == "state.save" ||
+         method == "account.set_leverage";
+}
+
+json::object renewal_params(const key_hold& hold) {
+  json::object params;
+  if (hold.is_exclusive())
+    params["lease"] = hold.lease();
+  return params;
+}
+
 error bad_option(std::string text) {
   return {error_kind::refused, "bad_request", std::move(text)};
 }
@@ -35,6 +48,8 @@ session::session(boost::asio::any_io_executor executor, client_options options)
     : executor_{std::move(executor)}, options_{std::move(options)} {
   if (options_.session.empty())
     options_.session = random_name(6);
+  if (options_.copy.empty())
+    options_.copy = random_name(6);
 }
 
 std::optional<error> session::read_options() {
@@ -97,7 +112,7 @@ void session::fail(error why) {
   arrived_.notify_all();
 }
 
-task<void> session::stop() {
+task<void> session::stop(bool hands_over) {
   if (std::exchange(is_stopped_, true))
     co_return;
   const bool was_rejected = failure_ && failure_->kind == error_kind::login_failed;
@@ -108,6 +123,10 @@ task<void> session::stop() {
   }};
   const bool is_lost = !last || !last->is_open();
   fail({error_kind::refused, "not_live", "the client is closed"});
+  if (inbox_.hold().is_exclusive() && !was_rejected) {
+    co_await leave_key(last, hands_over);
+    co_return;
+  }
   if (is_lost && !login_.node.empty()) // its node may only have been left
     nodes_.note_login(login_index_, login_, steady::now());
   // A lease ends only when each node that has taken a login has let go of it.
@@ -127,6 +146,19 @@ task<void> session::stop() {
     co_return;
   const bool are_cancelled = co_await cancel_own_orders(!is_confirmed);
   if (!are_cancelled)
+    warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
+}
+
+task<void> session::leave_key(link last, bool hands_over) {
+  bool is_done = false;
+  if (last && last->is_open())
+    is_done = co_await log_out(*last, hands_over);
+  const auto order = nodes_.in_turn();
+  for (std::size_t turn = 0; turn < order.size() && !is_done; ++turn) {
+    const auto address = nodes_.address(order[turn]);
+    is_done = co_await leave_key_at(address, tls_, options_, hands_over);
+  }
+  if (!is_done && inbox_.hold().is_held())
     warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
 }
 
@@ -162,6 +194,7 @@ task<outcome<json::value>> session::call(repeated_call& what) {
   if (what.method == "order.place" && id != nullptr && id->is_string())
     placed_[std::string{id->get_string()}] = true;
   request_tries tries{id != nullptr && id->is_string() ? std::string{id->get_string()} : ""};
+  const auto lease = is_fenced(what.method) ? inbox_.hold().lease() : 0;
   for (auto limit = time_limit::at(deadline); steady::now() < deadline;) {
     // A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home.
     const bool is_settled = co_await changed_.until(limit, [this, &what] {
@@ -171,6 +204,11 @@ task<outcome<json::value>> session::call(repeated_call& what) {
       break;
     if (what.is_superseded) {
       tries.supersede();
+      break;
+    }
+    // What the last holder has decided must not pass as the next one's.
+    if (lease != 0 && (lease != inbox_.hold().lease() || inbox_.hold().is_lost())) {
+      static_cast<void>(tries.take(key_hold::lost_error()));
       break;
     }
     const auto at = connection_;
@@ -195,6 +233,10 @@ task<outcome<json::value>> session::try_once(const link& at, repeated_call& what
   const bool has_first = what.params.contains("first");
   if (auto* timeout_ms = what.params.if_contains("timeout_ms"))
     *timeout_ms = std::max<std::int64_t>(1, (deadline - steady::now()) / std::chrono::milliseconds{1});
+  const bool is_renewal = what.method == "lease.renew";
+  const auto lease = inbox_.hold().lease();
+  if (is_renewal)
+    what.params = renewal_params(inbox_.hold());
   connection::request sent{*at, what.method, what.params};
   if (has_first)
     what.params["first"] = false;
@@ -211,7 +253,12 @@ task<outcome<json::value>> session::try_once(const link& at, repeated_call& what
       changed_.notify_all();
   }};
   auto limit = time_limit::at(deadline + response_grace);
-  co_return co_await sent.response(limit);
+  auto result = co_await sent.response(limit);
+  if (is_renewal && !result && result.fault().reason == "lease_ended") {
+    inbox_.hold().note_ended(lease);
+    arrived_.notify_all();
+  }
+  co_return result;
 }
 
 task<void> session::keep_connected(std::shared_ptr<session> self) {
@@ -252,7 +299,7 @@ task<void> session::replace_connection() {
 /// Requests wait neither for the subscriptions nor for the lease, which needs a master.
 task<void> session::go_on_with(standby::login second) {
   use(second.index, second.link, second.result);
-  connection::request renewal{*second.link, "lease.renew", {}};
+  connection::request renewal{*second.link, "lease.renew", renewal_params(inbox_.hold())};
   const auto subscribed = co_await subscribe(*second.link, second.result);
   if (!subscribed)
     co_return second.link->close(subscribed.fault().text);
@@ -260,7 +307,7 @@ task<void> session::go_on_with(standby::login second) {
   const auto renewed = co_await renewal.response(limit);
   const auto lease = read_result(
       renewed, [](const json::value& said) { return read_field<std::optional<std::uint64_t>>(said, "lease"); });
-  login_.ready = login_.ready && lease.has_value();
+  login_.ready = login_.ready && (lease.has_value() || lease.fault().reason == "lease_ended");
   if (lease) {
     inbox_.note_lease(login_.lease = lease.value());
     nodes_.note_login(second.index, login_, steady::now());
@@ -279,6 +326,8 @@ session::link session::dial(std::size_t index) {
 }
 
 void session::use(std::size_t index, link at, const welcome& as) {
+  if (const auto held = inbox_.hold().lease(); held != 0) // it may have come after the login
+    login_.lease = held;
   if (connection_)
     nodes_.note_login(login_index_, login_, steady::now());
   login_index_ = index;
@@ -315,7 +364,9 @@ task<bool> session::find_node(bool only_if_ready) {
 task<void> session::shorten_the_way() {
   if (failure_ || !login_.ready || !connection_)
     co_return;
-  const auto pool = login_.early && !login_.pools.empty() ? login_.pools.front().name : std::string{};
+  // A waiting copy stays where it is, so that it does not lose its node together with the holder.
+  const bool seeks_home = login_.early && inbox_.hold().is_held();
+  const auto pool = seeks_home && !login_.pools.empty() ? login_.pools.front().name : std::string{};
   const auto known = inbox_.state().homes.find(pool);
   auto better = known != inbox_.state().homes.end() ? known->second : "";
   if (const auto trip = connection_->least_round_trip()) {
@@ -346,12 +397,13 @@ task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::s
       fail(why);
     return base::failure{why};
   };
-  const auto login = co_await log_in(*at, options_);
+  const auto login = co_await log_in(*at, options_, false, inbox_.hold().lease());
   if (!login) {
     nodes_.note_failure(index, steady::now());
     co_return given_up(login.fault());
   }
   nodes_.note_login(index, login.value(), steady::now());
+  inbox_.hold().set_exclusive(login.value().copy.has_value());
   if ((only_if_ready && !login.value().ready) || (!only_at.empty() && only_at != login.value().node))
     co_return false;
   co_await leave();

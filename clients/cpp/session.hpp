@@ -28,8 +28,8 @@ public:
   session(boost::asio::any_io_executor executor, client_options options);
 
   [[nodiscard]] task<outcome<done>> start();
-  /// Logs out, so that the orders are cancelled at once.
-  [[nodiscard]] task<void> stop();
+  /// Logs out, so that the orders are cancelled at once. With `hands_over`, a copy that waits for the key gets them.
+  [[nodiscard]] task<void> stop(bool hands_over);
   /// Ends without telling the nodes. Requests fail with `why`, unless there is an earlier failure.
   void fail(error why);
 
@@ -74,6 +74,7 @@ private:
   [[nodiscard]] task<void> leave();
   [[nodiscard]] task<outcome<done>> subscribe(connection& at, const welcome& as);
   [[nodiscard]] static task<void> log_out_beside(std::shared_ptr<session> self, std::size_t index);
+  [[nodiscard]] task<void> leave_key(link last, bool hands_over);
   [[nodiscard]] task<bool> cancel_own_orders(bool is_node_lost);
   void doubt_markets();
   [[nodiscard]] static task<void> give_up_markets_later(std::shared_ptr<session> self);

@@ -121,6 +121,12 @@ STRATEGIES = (
            "resumed": "A halt was lifted. `subject` is `key:NAME`, `pool:NAME` or `all`.",
            "lease_ended": "The lease of a strategy's session has ended. `subject` is `key:NAME`, and `cause` names "
                           "the session.",
+           "key_passed": "An [exclusive key](../guides/programs.md#one-holder) has a new holder, which `cause` names. "
+                         "`subject` is `key:NAME`.",
+           "program_ended": "A copy of a [program](../guides/programs.md) has exited. `subject` is `key:NAME`, and "
+                            "`cause` says where and how.",
+           "program_failed": "A program has passed its [restart budget](../guides/programs.md#restarts), and its key "
+                             "is halted. `subject` is `key:NAME`.",
            "position_uncertain": "A [liquidation or a trade by others](../guides/risk.md#positions) may have changed "
                                  "what a key or a pool holds. `subject` is `key:NAME` or `pool:NAME`.",
            "loss_limit_reached": "A key or pool has passed its [loss limit](../guides/losses.md#a-loss-limit). "
@@ -145,6 +151,7 @@ STRATEGIES = (
     Event({"margin_low": "An account's maintenance margin is over half of its equity, or a mark price is within 5 % of "
                          "liquidation. `subject` is the account.",
            "exchange_lost": "A trading connection outside the pools has not been live for 30 s. `subject` is its name.",
+           "key_unheld": "Nobody has held an exclusive key for 5 s. `subject` is `key:NAME`. The master tells of it.",
            "node_lost": "The node `subject` has been down for a minute. The master tells of it."}),
     Event({"state_unconfirmed": "The state is [from the past](../concepts/orders.md#state-from-the-past). The halt or "
                                 "a suspended flatten of the `subject` waits for a person."}),
@@ -156,7 +163,7 @@ STRATEGIES = (
                              "[forced it](../guides/history.md#retention). `cause` says how many."}),
     Event({"alert_cleared": "An alert of the kind `alert` is over. `subject` is the same as the alert's."},
           Field("alert", Words("margin_low", "exchange_lost", "node_lost", "state_unconfirmed", "clock_wrong",
-                               "disk_filling", "retention_held"))),
+                               "disk_filling", "retention_held", "key_unheld"))),
     Event({"leverage_set": "The exchange has taken a new leverage. `subject` is `key:NAME`, or `pool:NAME` if an "
                            "operator has asked. `cause` has the instrument and the leverage."}),
     Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "

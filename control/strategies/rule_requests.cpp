@@ -152,6 +152,13 @@ reading<risk::command::create_key> read_new_key(std::string_view body) {
   key.flatten_slippage = read_slippage(fields.flatten_on_lease_end_percent);
   if (key.flatten_slippage && (key.lease_ms == 0 || !key.may_trade))
     fields.flatten_on_lease_end_percent.forbid("needs a key that trades with a lease");
+  key.is_exclusive = fields.exclusive.flag();
+  if (key.is_exclusive && (key.lease_ms == 0 || !key.may_trade))
+    fields.exclusive.forbid("needs a key that trades with a lease");
+  if (fields.successor_within_ms.is_given() && !(key.is_exclusive && key.flatten_slippage))
+    fields.successor_within_ms.forbid("is for an exclusive key that is flattened at the end of its lease");
+  key.successor_within_ms = static_cast<std::int64_t>(
+      fields.successor_within_ms.count(static_cast<std::uint64_t>(key.successor_within_ms), lease_max_ms));
   read_limit_fields(fields, wanted.limits);
   return checked_value(fields, std::move(wanted));
 }

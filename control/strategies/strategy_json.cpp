@@ -6,6 +6,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/holder_fence.hpp"
 #include "actors/risk/past_alerts.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/risk_board.hpp"
@@ -173,6 +174,7 @@ api::limited describe_scope(const node_views& views, const std::string& scope, c
 
 api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const api::limited& limited,
                                std::size_t open_orders) {
+  const auto if_exclusive = [&key](auto value) { return key.is_exclusive ? std::optional{value} : std::nullopt; };
   api::list<api::strategy_session> sessions;
   for (const auto& [number, lease] : rules.leases())
     if (lease.key == key.name)
@@ -180,7 +182,9 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
                                          .lease = number,
                                          .timeout_ms = lease.timeout_ms,
                                          .node_lost = lease.is_orphan,
-                                         .nodes = lease.holders});
+                                         .nodes = lease.holders,
+                                         .waiting = if_exclusive(risk::is_waiting(rules, lease))});
+  const auto* saved = risk::entry_of(rules.saved(), key.name);
   return {.base = limited,
           .may_trade = key.may_trade,
           .revoked = key.is_revoked,
@@ -192,8 +196,21 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
           .max_leverage = key.leverage_max,
           .flatten_on_lease_end_percent = key.flatten_slippage,
           .created_ms = key.created_ms,
+          .exclusive = if_exclusive(true),
+          .successor_within_ms = key.flatten_slippage ? if_exclusive(key.successor_within_ms) : std::nullopt,
+          .saved_ms = saved != nullptr ? std::optional{saved->at_ms} : std::nullopt,
           .sessions = sessions,
           .open_orders = open_orders};
+}
+
+/// A copy goes on while its runner is away, as when its node restarts.
+std::string_view state_of(const risk::rule_book& rules, const std::string& key, const risk::program_host& host) {
+  if (const auto* lease = risk::lease_of_copy(rules, key, host.copy);
+      lease != nullptr && !risk::is_passing(rules, *lease))
+    return risk::is_waiting(rules, *lease) ? "waiting" : "holding";
+  if (!host.is_offered)
+    return "gone";
+  return host.copy.empty() ? "restarting" : "starting";
 }
 
 } // namespace
@@ -249,6 +266,26 @@ std::string strategies_json(const node_views& views) {
   return api::to_json(api::strategies{.keys = keys, .pools = pools, .halts = halts, .restrictions = restrictions});
 }
 
+std::string programs_json(const risk::rule_book& rules) {
+  api::list<api::program> programs;
+  for (const auto& [key, line] : rules.lines()) {
+    api::list<api::program_host> hosts;
+    for (const auto& [node, host] : line.hosts) {
+      const auto& exit = host.last_exit;
+      hosts.add(api::program_host{
+          .node = node,
+          .state = state_of(rules, key, host),
+          .version = host.version,
+          .last_exit = exit.how.empty() ? std::nullopt
+                                        : std::optional{api::program_exit{
+                                              .how = exit.how, .at_ms = exit.at_ms, .output = *exit.output}}});
+    }
+    if (!line.hosts.empty())
+      programs.add(api::program{.name = key, .hosts = hosts, .failure = api::unless_empty(line.why_given_up)});
+  }
+  return api::to_json(api::programs{.programs = programs});
+}
+
 std::vector<std::string> risk_troubles(const node_views& views) {
   std::vector<std::string> all;
   if (!views.risk)
@@ -271,6 +308,12 @@ std::vector<std::string> risk_troubles(const node_views& views) {
                                 target.left.empty() ? "" : ": " + risk::left_text(target.left)));
   for (auto& alert : risk::suspended_targets(*rules))
     all.push_back(std::move(alert.text));
+  for (auto& alert : risk::unheld_keys(*rules))
+    all.push_back(std::move(alert.text));
+  for (const auto& [key, line] : rules->lines())
+    if (!line.why_given_up.empty())
+      all.push_back(fmt::format("{0}: see `cafctl program logs {1}`, then run `cafctl resume --key {1}`",
+                                line.why_given_up, key));
   std::ranges::move(views.risk->alerts(), std::back_inserter(all));
   if (has_loss_limit(*rules) && views.risk->has_loss_check_expired(views.clock->now().steady))
     all.emplace_back("the position guard does not check the loss limits: their keys and pools are reduce-only");

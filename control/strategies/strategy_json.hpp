@@ -20,6 +20,8 @@ struct restriction;
 /// Keys, sessions, limits with their use, and halts. Never a secret.
 [[nodiscard]] std::string strategies_json(const node_views& views);
 
+[[nodiscard]] std::string programs_json(const risk::rule_book& rules);
+
 /// Both lists are from one state of the rules.
 struct halt_lists {
   api::list<api::halt> halts;

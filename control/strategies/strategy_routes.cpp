@@ -367,6 +367,19 @@ void delete_key(api_call& call) {
   change_rules(call, risk::command::revoke_key{call.name});
 }
 
+void post_clear_saved(api_call& call) {
+  if (const auto fault =
+          call.actions.strategies ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
+    return call.fail(*fault);
+  change_rules(call, risk::command::clear_value{call.name});
+}
+
+void get_programs(api_call& call) {
+  if (const auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here())
+    return call.fail(*fault);
+  call.answer(programs_json(*call.views.risk->rules()));
+}
+
 void post_limits(api_call& call) {
   auto wanted = scoped(call, read_limits(call.request.body));
   if (const auto fault =

@@ -25,6 +25,14 @@ struct account_subscription {
 /// Sends the view if it is due and has changed. A slow reader just gets the latest.
 void push_account(client_socket& socket, account_subscription& wanted);
 
+/// One process of a strategy whose key is exclusive.
+struct exclusive_copy {
+  std::string name;
+  std::uint64_t holder = 0;     // see risk::key_line; 0: it waits. It stays when the key is lost
+  std::uint64_t told = 0;       // the holder of which the client was notified last
+  std::shared_ptr<void> open{}; // see gateway_context::open_copies
+};
+
 /// What a socket of the native API has beside a login.
 struct native_state {
   std::string session;
@@ -37,6 +45,11 @@ struct native_state {
   std::uint64_t gateways_told = 0; // the version of that list which the client has
   std::optional<status_reader> status{};
   std::optional<account_subscription> account{};
+  std::optional<exclusive_copy> copy{};
+  bool is_runner = false; // it offers the key's program
+
+  /// What each of its requests names.
+  [[nodiscard]] std::uint64_t holder() const noexcept { return copy ? copy->holder : 0; }
 };
 
 /// One request on its way through a method.
@@ -77,6 +90,7 @@ struct native_method {
 [[nodiscard]] std::span<const native_method> data_methods();
 [[nodiscard]] std::span<const native_method> account_methods();
 [[nodiscard]] std::span<const native_method> history_methods();
+[[nodiscard]] std::span<const native_method> program_methods();
 
 /// The API's description.
 [[nodiscard]] std::string_view openrpc_document() noexcept;

@@ -1,6 +1,7 @@
 #include "gateway/native/native_socket.hpp"
 
-#include "gateway/native/native_call.hpp"
+#include "gateway/native/exclusive_copy.hpp"
+#include "gateway/programs/program_registry.hpp"
 #include "gateway/rpc/plain_request.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -16,7 +17,8 @@ constexpr std::size_t held_max = 256; // messages, after a pause of this node
 constexpr std::chrono::milliseconds held_for{5};
 
 const native_method* find_method(std::string_view name) {
-  for (const auto methods : {order_methods, session_methods, data_methods, account_methods, history_methods}) {
+  for (const auto methods :
+       {order_methods, session_methods, data_methods, account_methods, history_methods, program_methods}) {
     const auto some = methods();
     if (const auto found = std::ranges::find(some, name, &native_method::name); found != some.end())
       return &*found;
@@ -81,6 +83,8 @@ public:
       tell_gateways();
     if (state_->account && is_open())
       push_account(*this, *state_->account);
+    if (state_->copy)
+      return tell_of_key(*this, *state_);
     if (state_->lease == 0 || context().rules()->leases().contains(state_->lease))
       return;
     auto out = begin_notification("lease_ended");
@@ -93,6 +97,10 @@ public:
     for (const auto& text : std::exchange(held_, {}))
       read(text);
     client_socket::on_closed();
+    if (state_->copy)
+      close_copy(*this, *state_);
+    if (state_->is_runner)
+      context().inputs.programs->withdraw(key()->name, *this);
     if (state_->ends_with_socket && !is_standby() && key() && !was_sent_away())
       context().inputs.strategies->release(key()->name, state_->session);
   }
@@ -117,7 +125,7 @@ private:
       return native_error(native_code::not_logged_in, "not_logged_in", "call login first, and wait for its response");
     if (needs_right_to_trade(method.access) && !key()->may_trade)
       return native_refusal(refusal_reason::not_permitted, fmt::format("the key {} may only look", key()->name));
-    return std::nullopt;
+    return state_->copy && needs_right_to_trade(method.access) ? why_not_holder(*this, *state_) : std::nullopt;
   }
 
   void serve(const rpc_request& request, rpc_responder respond) {

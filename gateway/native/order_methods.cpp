@@ -280,6 +280,7 @@ void send_order(native_call& call, const std::string& pool, session::place_order
   if (order.reduce_only && may_repeat && call.socket->may_be_left()) // another node may have sent it by now
     order.id_use = session::id_use::repeat;
   order.origin.key = call.key().name;
+  order.origin.holder = call.state->holder();
   order.origin.lease = order.is_protective || CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
   auto done = answering(call, pool, order.id, order.instrument);
   call.context().orders.place(pool, std::move(order), timeout, std::move(done));
@@ -290,8 +291,8 @@ void send_order(native_call& call, const std::string& pool, session::place_order
                                               milliseconds timeout, bool may_repeat) {
   constexpr milliseconds fill_patience{2000};
   auto& context = call.context();
-  auto send = [call, pool, order, timeout, may_repeat](bool) mutable {
-    if (!call.socket->key())
+  auto send = [call, pool, order, timeout, may_repeat, holder = call.state->holder()](bool) mutable {
+    if (!call.socket->key() || call.state->holder() != holder)
       return call.refuse(refusal_reason::not_permitted, "the login has ended: nothing was sent");
     order.amount = first_amount(call, pool, order);
     if (order.amount > numeric{})
@@ -332,6 +333,7 @@ void edit(native_call& call) {
   call.in.require({"id"});
   session::edit_order change{orders::keyed_id(read_id(call.in), call.key().name), call.in.amount("amount"),
                              call.in.number("price")};
+  change.holder = call.state->holder();
   change.is_early = call.state->is_early && !call.socket->is_standby();
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
@@ -357,7 +359,7 @@ void cancel(native_call& call) {
   const auto timeout = read_timeout(call.in);
   if (const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, id))
     call.context().orders.cancel(pool->name, id, timeout, answering(call, pool->name, id, {}, true),
-                                 call.state->is_early);
+                                 call.state->is_early, call.state->holder());
 }
 
 /// Its client may have gone on at another node, and a cancel of all orders would take what it has placed there. A
@@ -370,17 +372,66 @@ void cancel_older_orders(const native_call& call, const trading::cancel_all_requ
     like.origin.key = each.key;
     if (const auto pool = context.names.pool_of(each.connection);
         wanted.filter.matches(like) && (wanted.connection.empty() || wanted.connection == pool))
-      context.orders.cancel(pool, orders::keyed_id(each.id, each.key), timeout, [](const session::order_outcome&) {});
+      context.orders.cancel(
+          pool, orders::keyed_id(each.id, each.key), timeout, [](const session::order_outcome&) {}, false,
+          wanted.filter.holder);
   }
   auto partial = session::refusal_of(refusal_reason::expired, stall_watch::partial_cancel_text);
   partial.outcome = session::outcome::in_doubt;
   call.respond(base::failure{native_error(partial)});
 }
 
+/// A holder's protective stops are cancelled one by one, since only the log may decide on those.
+void cancel_with_stops(const native_call& call, trading::cancel_all_request wanted, milliseconds timeout,
+                       trading::on_cancelled done) {
+  struct tally {
+    trading::cancel_all_result result = trading::cancel_all_report{};
+    std::size_t open = 1;
+    std::size_t stops = 0;
+    std::size_t stops_left = 0;
+  };
+
+  auto& context = call.context();
+  const auto stream = context.stream();
+  const auto counts = std::make_shared<tally>();
+  const auto count_answer = [counts, done = std::move(done)] {
+    if (--counts->open != 0)
+      return;
+    if (counts->result) {
+      counts->result.value().matched += counts->stops;
+      counts->result.value().left += counts->stops_left;
+    }
+    done(counts->result);
+  };
+  for (const auto& order : stream ? stream->snapshot(wanted.filter.key).orders : std::vector<orders::order_view>{}) {
+    orders::intent like;
+    like.asked = order.terms;
+    like.origin.key = order.key;
+    const auto pool = context.names.pool_of(order.connection);
+    if (!order.terms.is_protective || !wanted.filter.matches(like) ||
+        (!wanted.connection.empty() && wanted.connection != pool))
+      continue;
+    ++counts->open;
+    ++counts->stops;
+    const auto count_stop = [counts, count_answer](const session::order_outcome& said) {
+      counts->stops_left += said.is_done() || said.reason == refusal_reason::filled ? 0 : 1;
+      count_answer();
+    };
+    context.orders.cancel(pool, orders::keyed_id(order.id, order.key), timeout, count_stop, false,
+                          wanted.filter.holder);
+  }
+  wanted.filter.with_protective = false;
+  context.orders.cancel_all(std::move(wanted), timeout, [counts, count_answer](const auto& result) {
+    counts->result = result;
+    count_answer();
+  });
+}
+
 void cancel_all(native_call& call) {
   trading::cancel_all_request wanted;
   wanted.filter = {call.in.text("instrument", text_kind::instrument).value_or(""), read_side(call.in), call.key().name};
   wanted.filter.with_protective = call.in.flag("protective").value_or(false);
+  wanted.filter.holder = call.state->holder();
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   if (call.is_faulty() || (named && !call.pool(named)))
@@ -391,7 +442,7 @@ void cancel_all(native_call& call) {
     return cancel_older_orders(call, wanted, timeout);
   const auto unlisted =
       call.context().names.is_unlisted(call.key(), wanted.filter.instrument) ? wanted.filter.instrument : "";
-  call.context().orders.cancel_all(std::move(wanted), timeout, [respond = call.respond, unlisted](const auto& report) {
+  const auto answer = [respond = call.respond, unlisted](const trading::cancel_all_result& report) {
     if (!report)
       return respond(base::failure{native_error(report.fault())});
     if (report.value().matched == 0 && !unlisted.empty())
@@ -400,7 +451,10 @@ void cancel_all(native_call& call) {
     json_writer out;
     out.open_object().field("matched", report.value().matched).field("left", report.value().left);
     respond(finished(out.field("durable", report.value().is_durable)));
-  });
+  };
+  if (wanted.filter.holder != 0 && wanted.filter.with_protective)
+    return cancel_with_stops(call, std::move(wanted), timeout, answer);
+  call.context().orders.cancel_all(std::move(wanted), timeout, answer);
 }
 
 void respond_with_order(const native_call& call, const orders::order_view& order, std::string_view pool) {

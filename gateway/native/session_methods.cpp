@@ -1,6 +1,7 @@
+#include "actors/risk/holder_fence.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/strategies/rule_requests.hpp"
-#include "gateway/native/native_call.hpp"
+#include "gateway/native/exclusive_copy.hpp"
 #include "gateway/rpc/credentials.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -19,12 +20,45 @@ using namespace std::chrono_literals;
 constexpr int api_version = 2;
 constexpr auto usual_lease = 5000ms;
 constexpr auto new_key_patience = 500ms; // another node may have made it a moment ago
+constexpr auto logout_patience = 2500ms;
+constexpr std::size_t copy_name_bytes = 6;
 
 struct login_request {
   signed_text proof;
   native_state wanted;
   bool is_standby = false;
+  exclusive_copy copy{};
 };
+
+/// A copy of an exclusive key knows its lease by the number of its holder.
+std::optional<std::uint64_t> lease_shown(const native_state& state) {
+  return state.lease == 0 ? std::nullopt : std::optional{state.copy ? state.holder() : state.lease};
+}
+
+using on_held = std::function<void(std::optional<session::order_outcome> failure)>;
+
+/// A copy that has held its exclusive key gets no new lease. That it has lost the key is no failure.
+void hold_lease(const std::shared_ptr<client_socket>& socket, const std::shared_ptr<native_state>& state,
+                on_held done) {
+  if (state->copy && socket->is_open())
+    open_copy(*socket, *state);
+  if (state->copy && follow_key(*socket, *state) == copy_standing::ended)
+    return done({});
+  const auto take_lease = [socket, state, done = std::move(done)](const auto& lease) {
+    const bool has_lost_key = !lease && state->holder() != 0 && lease.fault().reason == refusal_reason::not_permitted;
+    if (!lease && !has_lost_key)
+      return done(lease.fault());
+    state->has_had_lease = true;
+    socket->set_standby(false);
+    if (state->copy)
+      follow_key(*socket, *state);
+    else
+      state->lease = lease.value();
+    done({});
+  };
+  socket->context().orders.with_lease(socket->key()->name, state->session, state->lease_timeout, take_lease,
+                                      state->holder() == 0);
+}
 
 rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& key, const native_state& state,
                           bool is_ready) {
@@ -32,9 +66,11 @@ rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& ke
   out.open_object().field("key", key.name).field("node", context.inputs.node).field("version", context.inputs.version);
   out.field("may_trade", key.may_trade)
       .field("ready", is_ready)
-      .field("session", state.session)
+      .field("session", state.session.substr(0, state.session.rfind(risk::copy_sign)))
       .field("lease_ms", state.lease_timeout.count());
-  out.field("lease", state.lease == 0 ? std::nullopt : std::optional{state.lease}).key("pools").open_array();
+  if (state.copy)
+    out.field("copy", state.copy->name);
+  out.field("lease", lease_shown(state)).key("pools").open_array();
   for (const auto& each : context.names.pools_of(key)) {
     out.open_object().field("name", each.name).field("exchange", each.exchange->name);
     if (const auto home = context.names.home_of(each.name); !home.empty())
@@ -83,18 +119,20 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
   socket->set_standby(asked.is_standby);
   *state = std::move(asked.wanted);
   state->gateways_told = context.peers.version();
+  if (key.is_exclusive) {
+    auto& copy = state->copy.emplace(std::move(asked.copy));
+    copy.name = copy.name.empty() ? context.loop.random_hex(copy_name_bytes) : copy.name;
+    state->session += risk::copy_sign + copy.name;
+  }
   const bool is_current = context.inputs.strategies->is_current();
   if (state->lease_timeout == 0ms || !is_current || asked.is_standby)
     return respond(login_result_of(context, key, *state, is_current));
   // Without a lease it may still cancel.
-  context.orders.with_lease(key.name, state->session, state->lease_timeout,
-                            [socket, state, respond](const auto& lease) {
-                              state->lease = lease ? lease.value() : 0;
-                              state->has_had_lease = lease.has_value();
-                              if (!lease && lease.fault().reason == refusal_reason::not_permitted)
-                                return respond(base::failure{native_error(lease.fault())});
-                              respond(login_result_of(socket->context(), *socket->key(), *state, lease.has_value()));
-                            });
+  hold_lease(socket, state, [socket, state, respond](const auto& failure) {
+    if (failure && failure->reason == refusal_reason::not_permitted)
+      return respond(base::failure{native_error(*failure)});
+    respond(login_result_of(socket->context(), *socket->key(), *state, !failure));
+  });
 }
 
 void login(native_call& call) {
@@ -113,6 +151,8 @@ void login(native_call& call) {
   asked.wanted.ends_with_socket = in.flag("cancel_on_disconnect").value_or(false);
   asked.wanted.is_early = in.flag("early").value_or(false);
   asked.is_standby = in.flag("standby").value_or(false);
+  asked.copy = {.name = in.text("copy", text_kind::word).value_or(""),
+                .holder = static_cast<std::uint64_t>(in.whole("lease", 0, INT64_MAX).value_or(0))};
   if (const auto stated = in.whole("api_version", 1, INT32_MAX); stated && *stated < api_version)
     in.fail("api_version",
             fmt::format("{} is no longer served: state {}, in which a key has a position in each pool, and add up the "
@@ -131,26 +171,29 @@ void login(native_call& call) {
 }
 
 void renew_lease(native_call& call) {
+  const auto stated = call.in.whole("lease", 0, INT64_MAX);
   if (call.is_faulty())
     return;
-  const auto answer = [state = call.state, socket = call.socket,
-                       respond = call.respond](const base::result<std::uint64_t, session::order_outcome>& lease) {
-    if (!lease)
-      return respond(base::failure{native_error(lease.fault())});
-    const bool is_new = std::exchange(state->lease, lease.value()) != lease.value();
-    state->has_had_lease = true;
-    socket->set_standby(false);
+  if (stated && call.state->copy)
+    call.state->copy->holder = static_cast<std::uint64_t>(*stated);
+  const auto answer = [state = call.state, respond = call.respond,
+                       before = lease_shown(*call.state)](const std::optional<session::order_outcome>& failure) {
+    if (failure)
+      return respond(base::failure{native_error(*failure)});
+    if (state->holder() != 0 && state->lease == 0)
+      return respond(base::failure{
+          native_refusal(refusal_reason::lease_ended,
+                         fmt::format("{}: lease.renew with lease 0 waits for it again", risk::fenced_text))});
     json_writer out;
-    out.open_object()
-        .field("lease", state->lease == 0 ? std::nullopt : std::optional{state->lease})
-        .field("is_new", is_new);
-    respond(finished(out));
+    respond(
+        finished(out.open_object().field("lease", lease_shown(*state)).field("is_new", lease_shown(*state) != before)));
   };
   if (!call.context().inputs.strategies->is_current())
     return call.refuse(refusal_reason::not_master, "this node is not in touch with the cluster's log: go to another");
-  if (call.state->lease_timeout == 0ms)
-    return answer(std::uint64_t{0});
-  call.context().orders.with_lease(call.key().name, call.state->session, call.state->lease_timeout, answer);
+  if (call.state->lease_timeout != 0ms)
+    return hold_lease(call.socket, call.state, answer);
+  call.socket->set_standby(false);
+  answer({});
 }
 
 void note_moved(native_call& call) {
@@ -161,12 +204,20 @@ void note_moved(native_call& call) {
 }
 
 void logout(native_call& call) {
+  const bool hands_over = call.in.flag("hand_over").value_or(true);
   if (call.is_faulty())
     return;
-  call.state->lease = 0;
-  call.context().inputs.strategies->release(call.key().name, call.state->session);
-  call.respond(std::string{"{}"});
-  call.socket->close(close_code::normal, "logged out");
+  const auto finish = [socket = call.socket, state = call.state,
+                       respond = call.respond](const session::order_outcome& left) {
+    state->lease = 0;
+    socket->context().inputs.strategies->release(socket->key()->name, state->session);
+    respond(left.is_done() ? rpc_reply{std::string{"{}"}} : base::failure{native_error(left)});
+    socket->close(close_code::normal, "logged out");
+  };
+  if (!call.state->copy)
+    return finish(session::as_done());
+  call.context().orders.change_rules(risk::command::leave_key{call.key().name, call.state->session, hands_over},
+                                     logout_patience, finish);
 }
 
 void subscribe_status(native_call& call) {

@@ -84,6 +84,8 @@ void dispatch(shadow_call call, const std::function<bool(const shadow_call&, std
     return call.fail(deribit_code::unauthorized, "log in first");
   if (needs_right_to_trade(method->access) && !call.key->may_trade)
     return call.fail(deribit_code::forbidden, "this key may only look");
+  if (call.key && call.key->is_exclusive)
+    return call.fail(deribit_code::forbidden, needs_native_api);
   if (method->needs_socket && !call.socket)
     return call.fail(deribit_code::must_be_websocket);
   if (call.key && !call.socket)

@@ -11,6 +11,9 @@
 
 namespace cafnode::gateway {
 
+inline constexpr const char* needs_native_api =
+    "Deribit's API cannot tell one copy of a bot from another: an exclusive key needs the native API at /v1";
+
 /// What a socket of Deribit's API has beside a login.
 struct shadow_state {
   std::string scope = "connection";

@@ -53,6 +53,8 @@ void authenticate(shadow_call& call) {
     return call.socket ? call.socket->count_fault() : void();
   }
   const auto& key = *checked.value();
+  if (key.is_exclusive)
+    return call.fail(deribit_code::forbidden, needs_native_api);
   if (call.socket && call.socket->key() && call.socket->key()->name != key.name)
     return call.fail(deribit_code::forbidden, "this socket is logged in with another key");
   if (call.socket && !call.socket->key() && !session.empty())
@@ -107,8 +109,7 @@ void keep_orders(shadow_call& call) {
   const auto& key = *call.key;
   auto& context = call.context;
   const auto session = call.state->socket_session();
-  context.inputs.strategies->hold(key.name, session,
-                                  std::chrono::milliseconds{key.lease_ms != 0 ? key.lease_ms : control::lease_max_ms},
+  context.inputs.strategies->hold({key.name, session, key.lease_ms != 0 ? key.lease_ms : control::lease_max_ms},
                                   risk::node_loss_grace, [](const auto&) {});
   const auto [first, end] = context.kept_sessions.equal_range(key.name);
   if (std::none_of(first, end, [&session](const auto& each) { return each.second == session; }))
@@ -134,7 +135,7 @@ void enable_cancel_on_disconnect(shadow_call& call) {
   std::erase_if(context.kept_sessions, [&call](const auto& each) {
     return each.first == call.key->name && each.second == call.state->socket_session();
   });
-  context.inputs.strategies->hold(call.key->name, call.state->socket_session(), risk::node_loss_grace,
+  context.inputs.strategies->hold({call.key->name, call.state->socket_session(), risk::node_loss_grace.count()},
                                   risk::node_loss_grace,
                                   [dispatch = context.loop.dispatch, respond = call.respond](const auto& held) {
                                     dispatch([respond, why = held ? std::string{} : held.fault().text] {

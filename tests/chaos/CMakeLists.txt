@@ -155,7 +155,9 @@ set_tests_properties(idle_connection_searches_after_a_copy stop_in_doubt_outlast
   PROPERTIES LABELS chaos TIMEOUT 600)
 add_test(NAME protection_mutants COMMAND caf-chaos protection --mutants)
 add_test(NAME takeover_mutants COMMAND caf-chaos takeover --mutants)
-set_tests_properties(account_mutants protection_mutants takeover_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+add_test(NAME succession_mutants COMMAND caf-chaos succession --mutants)
+set_tests_properties(account_mutants protection_mutants takeover_mutants succession_mutants
+  PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 
 add_test(NAME some_hedges COMMAND caf-chaos hedges --seeds 12)
 add_test(NAME hedge_limit_beside_key_limit COMMAND caf-chaos hedges --first 293 --seeds 1)

@@ -1,5 +1,7 @@
 #include "trading/pools/bulk_canceller.hpp"
 
+#include "actors/risk/order_check.hpp"
+
 namespace cafnode::pool {
 
 bulk_canceller::~bulk_canceller() {
@@ -8,6 +10,8 @@ bulk_canceller::~bulk_canceller() {
 }
 
 void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
+  if (const auto fenced = risk::check_fence(at_.tables().rules, wanted.filter.holder))
+    return done(answer_of(request_end::unavailable, fenced->reason, fenced->text));
   const auto singles = std::make_shared<std::size_t>(0);
   const auto cancel_one = [&](const std::string& target, const std::string& name) {
     ++*singles;

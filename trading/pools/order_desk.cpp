@@ -195,6 +195,9 @@ void order_desk::serve(routed_wish wanted, on_routed done, bool is_local) {
   auto* here = sessions_.find(wanted.connection, wanted.epoch);
   if (auto why = why_not_now(wanted, here))
     return done({std::move(*why)});
+  if (const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish))
+    if (const auto fenced = risk::check_fence(at_.tables().rules, cancel->holder))
+      return done({answer_of(request_end::answered, fenced->reason, fenced->text + ": nothing was sent")});
   if (auto why = why_too_late(wanted, *here, is_local))
     return done(std::move(*why));
   ++last_;

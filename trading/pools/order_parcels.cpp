@@ -10,8 +10,8 @@ namespace cafnode::session {
 CAFNODE_STORED(place_order, of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only,
                of.reduce_only, of.after_loss, of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use,
                of.needs_label, of.trigger, of.is_protective, of.partner, of.follows_position)
-CAFNODE_STORED(edit_order, of.name, of.amount, of.price, of.waits_at_most, of.is_early, of.trigger_price)
-CAFNODE_STORED(cancel_order, of.name, of.waits_at_most, of.is_early, of.note)
+CAFNODE_STORED(edit_order, of.name, of.amount, of.price, of.waits_at_most, of.is_early, of.trigger_price, of.holder)
+CAFNODE_STORED(cancel_order, of.name, of.waits_at_most, of.is_early, of.note, of.holder)
 
 template<class Archive>
 void fields(Archive& all, order_outcome& of) {

@@ -34,6 +34,11 @@ bool is_cut_off_since(const keeper_context& at, base::time_point since) {
   return !at.has_lease() && at.lease_end - node_lease < at.lease_now() - (at.now() - since);
 }
 
+std::uint64_t holder_of_cancel(const order_wish& wish) {
+  const auto* cancel = std::get_if<session::cancel_order>(&wish);
+  return cancel != nullptr ? cancel->holder : 0;
+}
+
 /// Of the order that a wish is about; empty: of none.
 const std::string& name_in(const order_wish& wish) {
   static const std::string none;
@@ -103,7 +108,7 @@ void order_router::store_kept_cancels() {
   auto waiting = kept_;
   for (const auto& [number, request] : jobs_) {
     const auto* cancel = std::get_if<session::cancel_order>(&request.wanted.wish);
-    if (cancel == nullptr || request.intent == 0 || !request.done || drops_cancels())
+    if (cancel == nullptr || cancel->holder != 0 || request.intent == 0 || !request.done || drops_cancels())
       continue;
     if (const auto* order = row_of(at_.picture.state.ledger(request.connection)->book().live(), request.intent);
         order != nullptr && order->is_wanted && order->asked.is_protective)
@@ -207,6 +212,12 @@ void order_router::step(job& one) {
     conclude(one, std::exchange(one.heard, std::nullopt)->answer);
   if (!one.done)
     return;
+  if (const auto fenced = risk::check_fence(at_.tables().rules, holder_of_cancel(one.wanted.wish))) {
+    one.hindrance = fenced->text;
+    one.reason = fenced->reason;
+    one.intent = 0;
+    return give_up(one);
+  }
   if (one.out_under)
     log_for_new_owner(one);
   if (now - one.asked >= cancel_relay::log_patience ||
@@ -346,7 +357,7 @@ bool order_router::may_undo_home(job& one) {
 /// order again. The edit is sent to that one all the same, for the answer.
 void order_router::log_for_new_owner(job& one) {
   const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
-  if (edit == nullptr || edit->trigger_price || one.is_superseded || one.home_epoch)
+  if (edit == nullptr || edit->trigger_price || edit->holder != 0 || one.is_superseded || one.home_epoch)
     return;
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(one.connection);
@@ -539,7 +550,8 @@ bool order_router::outlasts_answer(job& one, const std::string& why) {
     finish(one, std::move(answer));
     return true;
   }
-  if (!keep_cancel(one.wanted.target, cancel->name))
+  // A kept cancel would outlive its holder, and might meet an order of the next.
+  if (cancel->holder != 0 || !keep_cancel(one.wanted.target, cancel->name))
     return false;
   finish(one,
          answer_of(request_end::unknown,

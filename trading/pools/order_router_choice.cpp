@@ -293,6 +293,8 @@ void order_router::change(job& one, const std::string& name) {
   one.pool = pool;
   if (is_cancel && !connection.empty()) {
     one.connection = connection;
+    if (cancel_stop_in_log(one, name))
+      return;
     one.intent = at_.picture.state.ledger(connection)->book().number_of(name);
   }
   if (!connection.empty())
@@ -306,6 +308,20 @@ void order_router::change(job& one, const std::string& name) {
                                "`cafctl order ls` shows newer orders under other ids",
                                pool, name,
                                one.wanted.target.empty() ? " (other nodes' own connections were not asked)" : "")));
+}
+
+/// A successor relies on the protective stops that it finds. Only the log knows who holds the key, so no node that may
+/// be behind cancels one by itself.
+bool order_router::cancel_stop_in_log(job& one, const std::string& name) {
+  const auto holder = std::get<session::cancel_order>(one.wanted.wish).holder;
+  const auto& ledger = at_.picture.state.ledger(one.connection)->book();
+  const auto* order = holder != 0 ? row_of(ledger.live(), ledger.number_of(name)) : nullptr;
+  if (order == nullptr || !order->asked.is_protective || !order->is_wanted || CAFNODE_MUTANT(stop_cancelled_beside_log))
+    return false;
+  one.hindrance = no_master;
+  one.is_doubtful = true;
+  one.command = at_.out.push(command::unwanted{one.connection, order->number, {}, holder});
+  return true;
 }
 
 void order_router::cancel_unowned(job& one, const std::string& connection, const std::string& name) {

@@ -289,6 +289,9 @@ void pool_keeper::report() {
   short_of_ = short_of;
   made.demands = std::move(demands);
   made.logins = parts_->sessions.spares().logins();
+  for (const auto& [name, owned] : parts_->sessions.all())
+    if (owned.record->is_live() && !at.tables().rules.lines().empty())
+      made.exchange_times_ms[owned.pool().exchange] = made.stamp_ms + owned.tenure()->exchange_lead_ms;
   made.outlook = parts_->health.outlook();
   reported_ = at.out.push(std::move(made));
   report_due_ = at.now() + report_every;

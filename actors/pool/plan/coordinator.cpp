@@ -165,6 +165,7 @@ std::vector<command::any> coordinator::decide(const pool_state& state, const loo
   if (now.decided.empty())
     for (auto& each : next_grants(now.tables, seen))
       now.decided.emplace_back(std::move(each));
+  std::ranges::move(keys_.decide(state, seen), std::back_inserter(now.decided));
   return std::move(now.decided);
 }
 

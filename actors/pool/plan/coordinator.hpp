@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/plan/key_coordinator.hpp"
 #include "actors/pool/plan/node_selector.hpp"
 #include "actors/pool/state/pool_state.hpp"
 
@@ -32,6 +33,7 @@ private:
 
   base::time_point since_;
   by_name<hysteresis> patience_; // by pool and node
+  key_coordinator keys_;
 };
 
 /// Orders of this connection that a move would cancel: those that were placed with `after_loss: cancel`.

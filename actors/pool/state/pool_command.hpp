@@ -8,6 +8,7 @@
 #include "runtime/base/level.hpp"
 
 #include <algorithm>
+#include <map>
 #include <variant>
 
 namespace cafnode::pool {
@@ -79,6 +80,7 @@ struct node_report {
   std::vector<rate_demand> demands{}; // those above 0
   bool is_stopping = false;           // its process is about to end, so it will not vote either
   std::vector<spare_logins> logins{};
+  std::map<std::string, std::int64_t> exchange_times_ms{}; // by exchange: the least that its clock showed at `stamp_ms`
 
   [[nodiscard]] std::uint32_t logins_of(std::string_view pool) const noexcept {
     const auto found = std::ranges::find(logins, pool, &spare_logins::pool);
@@ -111,7 +113,8 @@ struct split {
 struct unwanted {
   std::string connection;
   std::uint64_t intent = 0;
-  std::string note{}; // the rule that cancels it, if no user does
+  std::string note{};       // the rule that cancels it, if no user does
+  std::uint64_t holder = 0; // as of orders::order_origin
 };
 
 struct cover_ended {

@@ -115,7 +115,7 @@ void fields(Archive& all, node_report& of) {
   std::uint32_t retired = 0;
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
       of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands, of.is_stopping,
-      of.logins);
+      of.logins, of.exchange_times_ms);
 }
 
 template<class Archive>
@@ -204,7 +204,7 @@ template<class Archive>
 void fields(Archive& all, pool_tables& of) {
   auto claims = claims_of(of);
   all(of.level, of.applied, of.revision, of.pools, of.nodes, of.connections, claims, of.covers, of.last_cover,
-      of.extension.edits, of.rules, of.rates, of.accounts, of.hedges);
+      of.extension.edits, of.rules, of.rates, of.accounts, of.hedges, of.holder_ended_at);
   if constexpr (Archive::is_reading)
     add_claims(of, std::move(claims));
 }

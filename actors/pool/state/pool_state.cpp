@@ -56,6 +56,7 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   verdicts_ = &rules;
   is_.has_limits_by_pool = rules.has_limits_by_pool();
   sender_ = what.node;
+  const auto holders_ended = is_.rules.holders_ended();
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
       what.revision >= before + consensus::revision_leap)
@@ -69,6 +70,8 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   hedge_book{is_, *this, news_.events}.finish(what);
   rules.finish_entry(*this, is_);
   is_.has_limits_by_pool = false;
+  if (is_.rules.holders_ended() != holders_ended)
+    is_.holder_ended_at = is_.applied;
   widen_stream();
   return std::exchange(news_, {});
 }

@@ -396,7 +396,7 @@ void pool_state::enforce(const risk::rule_result& changed) {
 
 void pool_state::take(const command::unwanted& what) {
   const auto* row = row_of(is_.connections, what.connection);
-  if (row == nullptr)
+  if (row == nullptr || risk::check_fence(is_.rules, what.holder))
     return;
   // The reason of whoever came first stays. But a node that halts without a master also asks the owner for a plain
   // cancel, and the record of that may be here first.
@@ -409,6 +409,8 @@ void pool_state::take(const command::unwanted& what) {
 }
 
 void pool_state::take(const command::cancel_matching& what) {
+  if (risk::check_fence(is_.rules, what.filter.holder))
+    return;
   for (const auto& [connection, last_intent] : what.ranges) {
     const auto* row = row_of(is_.connections, connection);
     if (row == nullptr)

@@ -163,6 +163,7 @@ struct pool_tables {
   risk::rate_meters rates;
   std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key
   hedge_tables hedges;
+  std::uint64_t holder_ended_at = 0; // the latest entry with which an exclusive key has lost its holder
   std::uint32_t level = base::level; // of the build that has written the checkpoint
   bool has_limits_by_pool = false;   // only while an entry is applied whose verdicts say so; not stored
 

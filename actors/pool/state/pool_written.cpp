@@ -99,7 +99,7 @@ void fields(Archive& all, split& of) {
 
 template<class Archive>
 void fields(Archive& all, unwanted& of) {
-  all(of.connection, of.intent, of.note);
+  all(of.connection, of.intent, of.note, of.holder);
 }
 
 template<class Archive>

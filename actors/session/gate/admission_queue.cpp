@@ -3,6 +3,7 @@
 #include "actors/orders/checked_time.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/orders/rollback_check.hpp"
+#include "actors/risk/holder_fence.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
@@ -65,6 +66,13 @@ std::int64_t deadline_within(std::int64_t valid_until_ms, std::int64_t ahead_unt
                                                                        : std::min(valid_until_ms, ahead_until_ms);
 }
 
+/// A successor waits for the deadlines of the last holder's requests, so these are short.
+std::int64_t deadline_for(const gate_core& core, std::uint64_t holder, std::int64_t valid_until_ms) {
+  return holder == 0 ? valid_until_ms
+                     : std::min(valid_until_ms,
+                                core.context.exchange.ms(core.now() + base::duration{risk::holder_request_lasts}));
+}
+
 /// The deadline of a pool's order counts from when its user asked, which may be long before it came to the gate. Half
 /// of `valid_for` is always left for its way.
 std::int64_t users_deadline_ms(const gate_core& core, std::int64_t asked_ms) {
@@ -91,7 +99,7 @@ std::optional<order_outcome> add_conditions(const gate_core& core, const place_o
 
 orders::command::place placement_of(gate_core& core, const place_order& wanted, base::moment asked) {
   orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(core.context.exchange, asked),
-                              core.valid_until_ms(asked), wanted.origin};
+                              deadline_for(core, wanted.origin.holder, core.valid_until_ms(asked)), wanted.origin};
   what.origin.is_in_label = !what.origin.key.empty();
   what.origin.is_by_operator |=
       wanted.reduce_only && wanted.origin.key.empty() && wanted.purpose == orders::purpose::user;
@@ -229,6 +237,8 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
 }
 
 void admission_queue::ask(const edit_order& wanted, caf::response_promise promise) {
+  if (auto fenced = check_fence(core_, wanted.holder))
+    return promise.deliver(std::move(*fenced));
   const auto asked = core_.now();
   if (orders::is_keyed_id(wanted.name))
     sweeper_.name_stray({wanted.name, {}, {}, {}, {}, {}});
@@ -257,6 +267,8 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
 }
 
 void admission_queue::ask(const cancel_order& wanted, caf::response_promise promise) {
+  if (auto fenced = check_fence(core_, wanted.holder))
+    return promise.deliver(std::move(*fenced));
   sweeper_.name_stray({wanted.name, {}, {}, {}, {}, {}});
   // The user's ID wins over the exchange's, also while its order waits for the budget.
   const auto has_id = [&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; };
@@ -273,6 +285,8 @@ void admission_queue::ask(const cancel_order& wanted, caf::response_promise prom
 }
 
 void admission_queue::ask(const cancel_orders& wanted, caf::response_promise promise) {
+  if (check_fence(core_, wanted.filter.holder))
+    return promise.deliver(orders_marked{0, true});
   const auto count = cancels_.cancel_matching(wanted) + take_back([&wanted](const place_order& each) {
                        orders::intent as;
                        as.asked = terms_of(each);
@@ -390,6 +404,7 @@ bool admission_queue::leave_waiting_requests() {
 
 void admission_queue::serve() {
   const auto at = core_.now().steady;
+  edits_.refuse_fenced();
   if (expires_ < at)
     expire(at - base::duration{1});
   if (at >= parked_until_ || parked_.size() < parked_min || !core_.is_live || is_closed_)
@@ -631,13 +646,17 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   }
   auto change = edit_request_of(one, edit);
   change.post_only = change.post_only && !CAFNODE_MUTANT(edit_drops_post_only);
-  change.valid_until_ms = deadline_within(core_.valid_until_ms(core_.now()), cleared.ahead_until_ms);
+  change.valid_until_ms =
+      deadline_within(deadline_for(core_, edit.holder, core_.valid_until_ms(core_.now())), cleared.ahead_until_ms);
   const auto label = change.label;
   // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
   const bool waits = core_.context.outside.tenure ? cleared.ahead_until_ms == 0 : core_.may_outlive_crash(one.latest());
   const auto until_ms = change.valid_until_ms + core_.overdue_ms(change.trigger.has_value());
-  core_.apply(orders::command::edit{
-      label, {change.amount, change.price, until_ms, price_of(change.trigger)}, cleared.evidence, cleared.block});
+  core_.apply(orders::command::edit{label,
+                                    {change.amount, change.price, until_ms, price_of(change.trigger)},
+                                    cleared.evidence,
+                                    cleared.block,
+                                    edit.holder});
   risk_.written(std::move(cleared));
   auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
     const bool takes_no_more = answer.code != 0 && answer.code == core_.context.config.traits.edits_spent_code;

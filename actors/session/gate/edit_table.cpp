@@ -1,5 +1,6 @@
 #include "actors/session/gate/edit_table.hpp"
 
+#include "actors/session/gate/risk_check.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -39,7 +40,10 @@ void edit_table::inherit() {
 
 void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::response_promise promise,
                      base::time_point until) {
+  refuse_fenced();
   auto& [edit, had_amount, had_price] = waiting_[intent];
+  edit.holder = std::max(edit.holder, wanted.holder);
+  has_holders_ = has_holders_ || edit.holder != 0;
   // A client that has moved repeats its edit, and either copy may come first. Both get the answer.
   if (edit.promises.size() == 1 && edit.amount == wanted.amount && edit.price == wanted.price &&
       edit.trigger_price == wanted.trigger_price) {
@@ -74,6 +78,9 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
 }
 
 void edit_table::put_back(std::uint64_t intent, waiting_edit older) {
+  if (const auto fenced = check_fence(core_, older.holder))
+    return older.answer(*fenced);
+  has_holders_ = has_holders_ || older.holder != 0;
   auto* newer = find(intent);
   if (newer == nullptr) {
     auto& [edit, had_amount, had_price] = waiting_[intent];
@@ -106,6 +113,18 @@ std::optional<waiting_edit> edit_table::take(std::uint64_t intent) {
 void edit_table::refuse(std::uint64_t intent, const order_outcome& why) {
   if (auto edit = take(intent))
     edit->answer(why);
+}
+
+void edit_table::refuse_fenced() {
+  if (!std::exchange(has_holders_, false))
+    return;
+  for (auto next = waiting_.begin(); next != waiting_.end();) {
+    const auto& [intent, waiting] = *next++;
+    if (const auto fenced = check_fence(core_, waiting.edit.holder))
+      refuse(intent, *fenced);
+    else
+      has_holders_ = has_holders_ || waiting.edit.holder != 0;
+  }
 }
 
 std::vector<std::uint64_t> edit_table::due_by(base::time_point until) const {

@@ -18,6 +18,7 @@ struct waiting_edit {
   bool is_early = false;       // all of these are
   bool replaces_order = false; // the order takes no more edits, and is cancelled for this one
   std::optional<base::numeric> trigger_price{};
+  std::uint64_t holder = 0; // as of orders::order_origin
 
   /// Whether it would change nothing.
   [[nodiscard]] bool is_met_by(const orders::intent& one) const noexcept {
@@ -55,6 +56,9 @@ public:
   /// Answers the edit of that order, if one waits, and drops it.
   void refuse(std::uint64_t intent, const order_outcome& why);
 
+  /// Refuses the edits of holders that have lost their keys. Call it before any edit is used or merged.
+  void refuse_fenced();
+
   /// The orders whose edits wait no later than `until`.
   [[nodiscard]] std::vector<std::uint64_t> due_by(base::time_point until) const;
   [[nodiscard]] base::time_point next_deadline() const;
@@ -70,6 +74,7 @@ private:
 
   gate_core& core_;
   std::map<std::uint64_t, row> waiting_; // by order
+  bool has_holders_ = false;             // an edit of an exclusive key may wait
 };
 
 } // namespace cafnode::session::gate

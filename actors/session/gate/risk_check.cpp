@@ -73,12 +73,15 @@ risk::checked_request risk_check::placing(const place_order& wanted) const {
           .terms = terms_of(wanted),
           .growth = wanted.amount,
           .is_hedge = wanted.purpose == orders::purpose::hedge,
-          .has_partner = !wanted.partner.empty()};
+          .has_partner = !wanted.partner.empty(),
+          .holder = wanted.origin.holder};
 }
 
 risk::checked_request risk_check::editing(const orders::intent& one, const waiting_edit& edit) const {
-  return risk::editing(pool(), one, edit.amount.value_or(one.amount), edit.price.value_or(one.price),
-                       edit.trigger_price);
+  auto request =
+      risk::editing(pool(), one, edit.amount.value_or(one.amount), edit.price.value_or(one.price), edit.trigger_price);
+  request.holder = edit.holder;
+  return request;
 }
 
 risk::checked_request risk_check::restoring(const orders::intent& one) const {
@@ -143,6 +146,8 @@ risk_check::preview risk_check::look(risk::checked_request request, bool is_youn
   auto rules = outside.risk->rules();
   if (!rules->limits().empty())
     request.resolved = limits_.of(rules, request);
+  if (request.holder > rules->last_lease()) // this node has not read yet that the key has changed hands
+    return {risk::risk_refusal{refusal_reason::not_master, "this node has not read the cluster's log that far"}, true};
   if (auto refused = risk::check_rules(*rules, request)) {
     const auto& origin = request.origin;
     // Another node has seen the lease or the key in the log, and this one has not read that far.
@@ -250,6 +255,12 @@ std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) 
 
 order_outcome refusal_for(const risk::risk_refusal& why) {
   return refusal_of(why.reason, why.text + ": nothing was sent");
+}
+
+std::optional<order_outcome> check_fence(const gate_core& core, std::uint64_t holder) {
+  const auto& board = core.context.outside.risk;
+  const auto refused = holder != 0 && board ? risk::check_fence(*board->rules(), holder) : std::nullopt;
+  return refused ? std::optional{refusal_for(*refused)} : std::nullopt;
 }
 
 } // namespace cafnode::session::gate

@@ -67,4 +67,7 @@ private:
 
 [[nodiscard]] order_outcome refusal_for(const risk::risk_refusal& why);
 
+/// See risk::check_fence. None: the request passes.
+[[nodiscard]] std::optional<order_outcome> check_fence(const gate_core& core, std::uint64_t holder);
+
 } // namespace cafnode::session::gate

@@ -75,7 +75,12 @@ task<error> make_market(client& node, const settings& wanted) {
   if (!subscribed)
     co_return subscribed.fault();
   for (;;) {
+    const auto held = co_await wait_for_key(node); // an exclusive key is waited for with a price at hand
+    if (!held)
+      co_return held.fault();
     const auto next = co_await node.next_event();
+    if (!next && next.fault().reason == "lease_ended")
+      continue;
     if (!next)
       co_return next.fault();
     if (const auto* tick = std::get_if<ticker>(&next.value()); tick != nullptr && (tick->mark || tick->last)) {
@@ -93,10 +98,11 @@ task<error> make_market(client& node, const settings& wanted) {
 
 task<int> run(client_options options, settings wanted) {
   const auto executor = co_await asio::this_coro::executor;
+  options.waits_for_key = false;
   client node{executor, std::move(options)};
   asio::signal_set signals{executor, SIGINT, SIGTERM};
   const auto end = co_await (make_market(node, wanted) || signals.async_wait(asio::use_awaitable));
-  co_await node.close();
+  co_await node.close(end.index() != 0);
   if (end.index() == 0)
     say(std::get<error>(end).message(), stderr);
   co_return end.index() == 0 ? 1 : 0;

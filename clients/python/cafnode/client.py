@@ -2,6 +2,7 @@
 import asyncio
 import collections
 import contextlib
+import json
 import os
 import pathlib
 import secrets
@@ -40,6 +41,12 @@ def digits_of(number: Number | None) -> str | None:
         raise ValueError(f"{number!r} is not a number") from None
 
 
+def decimal_text(value: object) -> str:
+    if not isinstance(value, Decimal):
+        raise TypeError(f"a {type(value).__name__} cannot be saved: use what json.dumps takes, and Decimal")
+    return str(value)
+
+
 def given(**params: Any) -> Fields:
     return {name: value for name, value in params.items() if value is not None}
 
@@ -63,22 +70,28 @@ class Client:
     The client goes to the home of its key's first pool, and takes what the exchange says before the cluster's log has
     it. With `early=False` it does neither, and all that it is told is in the log. Without a home it goes to the
     quickest node.
+
+    With an exclusive key, `async with` waits until this copy holds it, unless `wait_for_key` is false. Leaving the
+    block without an exception then hands the orders to a copy that waits. `copy` names the process to its runner.
     """
 
     def __init__(self, nodes: str | Sequence[str], key: str, secret: str, *, lease: float | None = None,
                  timeout: float = 8.0, ca_file: str | None = None, session: str | None = None,
-                 cancel_on_disconnect: bool = False, early: bool = True) -> None:
+                 cancel_on_disconnect: bool = False, early: bool = True, wait_for_key: bool = True,
+                 copy: str | None = None) -> None:
         addresses = nodes.replace(",", " ").split() if isinstance(nodes, str) else nodes
         if not addresses:
             raise ValueError("give the address of at least one node")
         if not 0 < timeout <= 60:
             raise ValueError("timeout is in seconds, above 0 and at most 60")
         login = given(key=key, session=session or secrets.token_hex(6), cancel_on_disconnect=cancel_on_disconnect,
-                      lease_ms=None if lease is None else round(lease * 1000), early=early or None)
+                      lease_ms=None if lease is None else round(lease * 1000), early=early or None,
+                      copy=copy or secrets.token_hex(6))
         tls = ssl.create_default_context(cafile=ca_file) if ca_file else None
         self._session = Session(addresses, secret.strip(), login, tls)
         self._began_ms = time.time_ns() // 1_000_000
         self._timeout = timeout
+        self._waits_for_key = wait_for_key
         self._renewals: set[asyncio.Task[None]] = set()  # under way; each ends by its timeout
         self._renewed_at = 0.0
         self._waits = 0  # requests of the strategy that are under way
@@ -94,16 +107,59 @@ class Client:
         if not key or not secret:
             raise ValueError("set CAF_KEY, and CAF_SECRET_FILE or CAF_SECRET; `cafctl key create` makes a key")
         options.setdefault("ca_file", os.environ.get("CAF_GATEWAY_CA"))
+        options.setdefault("copy", os.environ.get("CAF_COPY"))
         return cls(os.environ.get("CAF_GATEWAY", "127.0.0.1"), key, secret, **options)
 
     async def __aenter__(self) -> "Client":
         await self._session.start()
+        try:
+            if self._waits_for_key:
+                await self.wait_for_key()
+        except BaseException:
+            await self.__aexit__(None, None)
+            raise
         return self
 
-    async def __aexit__(self, *_: object) -> None:
+    async def __aexit__(self, _: object, why: BaseException | None, *__: object) -> None:
         for each in self._renewals:
             each.cancel()
-        await self._session.stop()
+        has_failed = isinstance(why, Exception) or (isinstance(why, SystemExit) and bool(why.code))
+        await self._session.stop(hands_over=not has_failed)
+
+    async def wait_for_key(self) -> None:
+        """Returns once this copy holds its exclusive key; at once for any other key. After KeyLost it waits again.
+
+        events() then begins with a Snapshot, since the fills until then were the last holder's.
+        """
+        hold = self._session.hold
+        if hold.is_held:
+            return
+        hold.wait_again()
+        self._renewed_at = float("-inf")
+        with self._waiting():
+            while not hold.is_held:
+                if self._session.failure:
+                    raise self._session.failure
+                hold.wait_again()
+                self._renew_if_due()
+                hold.changed.clear()
+                await hold.changed.wait()
+        self._session.inbox.start_over()
+
+    async def save(self, state: Any) -> None:
+        """Keeps what json.dumps takes for whoever has the key next. A Decimal comes back as a string."""
+        await self.call("state.save", value=json.dumps(state, default=decimal_text, separators=(",", ":")),
+                        sequence=time.monotonic_ns(), timeout_ms=0)
+
+    async def load(self, default: Any = None) -> Any:
+        """What the key has saved last; `default` if nothing."""
+        text = (await self.call("state.load"))["value"]
+        return default if text is None else json.loads(text)
+
+    @property
+    def holds_key(self) -> bool:
+        """False while a copy waits for its exclusive key, and after it has lost it."""
+        return self._session.hold.is_held
 
     @property
     def node(self) -> str:
@@ -152,7 +208,7 @@ class Client:
         """Own orders and fills, each once and in order, and the newest market data.
 
         Asking for the next event renews the lease, and so does waiting for any request. Nothing does in the
-        background, so that a strategy that hangs loses its orders.
+        background, so that a strategy that hangs loses its orders. With an exclusive key it then raises KeyLost.
         """
         inbox = self._session.inbox
         while True:
@@ -160,6 +216,7 @@ class Client:
             await asyncio.sleep(0)  # sends the renewal, and lets the socket be read, before a handler takes the loop
             if self._session.failure:
                 raise self._session.failure
+            self._session.hold.raise_if_lost()
             if (event := inbox.take()) is not None:
                 given_at = time.monotonic()
                 yield event
@@ -172,7 +229,10 @@ class Client:
 
     async def renew(self) -> None:
         """For a strategy that does not read events(): call it from its main loop, several times in a lease."""
-        await self._renew(self._timeout)
+        try:
+            await self._session.call("lease.renew", {}, self._timeout)
+        finally:
+            self._session.hold.raise_if_lost()
 
     async def place(self, instrument: str, side: Side, amount: Number, price: Number | None = None, *,
                     id: str | None = None, type: str | None = None, tif: str | None = None, post_only: bool = False,
@@ -467,9 +527,6 @@ class Client:
             self._renew_if_due()
             self._look_at_waits_soon()
 
-    async def _renew(self, seconds: float) -> None:
-        self._session.inbox.note_lease((await self._session.call("lease.renew", {}, seconds))["lease"])
-
     async def _renew_quietly(self, seconds: float) -> None:
         with contextlib.suppress(Error):  # LeaseEnded tells the strategy if it has mattered
-            await self._renew(seconds)
+            await self._session.call("lease.renew", {}, seconds)

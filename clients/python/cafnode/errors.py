@@ -18,6 +18,10 @@ class Refused(Error):
     """Nothing has changed."""
 
 
+class KeyLost(Refused):
+    """The lease of an exclusive key has ended, and another copy may trade by now."""
+
+
 class Unknown(Error):
     """The request may have been carried out. The order events will tell; repeating it with the same ID is safe."""
 

@@ -126,6 +126,10 @@ class Inbox:
         elif method in ("ticker", "book", "trades", "stats", "candles"):
             self._take_market((method, params["exchange"], params["instrument"], params.get("period")), params)
 
+    def start_over(self) -> None:
+        """A snapshot takes the place of the orders and fills that are unread."""
+        self._own = collections.deque([self._snapshot(), *self.halts.values(), *self.pool_states.values()])
+
     def take_response(self, result: Fields) -> None:
         """One that has a version."""
         self._take_own(result, True)
@@ -314,5 +318,5 @@ class Inbox:
     def _add(self, event: Event) -> None:
         self._own.append(event)
         if len(self._own) > ORDER_EVENTS_MAX:
-            self._own = collections.deque([self._snapshot(), *self.halts.values(), *self.pool_states.values()])
+            self.start_over()
         self.arrived.set()

@@ -13,6 +13,7 @@ from typing import Callable, Sequence
 from .connection import Connection, Fields
 from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
+from .key_hold import KeyHold
 from .node_list import NodeList
 from .patience import patience
 from .records import Order, Stale
@@ -29,6 +30,7 @@ PLACED_KEPT = 100_000
 # Refusals that leave open what an earlier try of the same request has done.
 INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
                           "config_changing", "not_durable", "order_in_doubt"})
+FENCED = ("order.place", "order.edit", "order.cancel", "state.save", "account.set_leverage")  # beginnings of names
 PLACED_BEFORE = "this order was placed before"  # how a node begins its answer to a repetition
 
 log = logging.getLogger("cafnode")
@@ -41,6 +43,7 @@ def is_conclusive(result: Fields | BaseException) -> bool:
 class Session:
     def __init__(self, nodes: Sequence[str], secret: str, login: Fields, tls: ssl.SSLContext | None) -> None:
         self.inbox = Inbox()
+        self.hold = KeyHold()
         self.markets: dict[Topic, Fields] = {}  # subscriptions, made again at each node
         self.wants_budget = False
         self.account: Fields | None = None  # the parameters of that subscription
@@ -68,13 +71,15 @@ class Session:
         self._keeper = asyncio.create_task(self._keep())
         self._standby.start()
 
-    async def stop(self) -> None:
+    async def stop(self, hands_over: bool) -> None:
         connection, was_rejected = self._connection, isinstance(self.failure, LoginFailed)
         self._fail(self.failure or Refused("not_live", "the client is closed"))
         if self._keeper:
             self._keeper.cancel()
             await asyncio.wait([self._keeper])
         await self._standby.stop()
+        if self.hold.is_exclusive:
+            return await self._leave_key(connection, hands_over, [] if was_rejected else self._nodes.in_turn())
         is_logged_out = False
         former = [] if was_rejected else self._nodes.holders_besides(self.welcome["node"], time.monotonic())
         logouts = asyncio.gather(*map(self._log_out_at, former))
@@ -94,6 +99,19 @@ class Session:
                 return
         log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
 
+    async def _leave_key(self, connection: Connection | None, hands_over: bool, urls: list[str]) -> None:
+        """One logout counts for all nodes."""
+        for url in [None, *urls]:
+            with contextlib.suppress(Disconnected, Error, TimeoutError):
+                if connection := connection if url is None else (await self._log_in_as_standby(url)).connection:
+                    try:
+                        await asyncio.wait_for(connection.call("logout", {"hand_over": hands_over}), LOGIN_SECONDS)
+                        return
+                    finally:
+                        await connection.close()
+        if urls and self.hold.is_held:
+            log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
+
     async def call(self, method: str, params: Fields, seconds: float,
                    is_wanted: Callable[[], bool] = lambda: True) -> Fields:
         """Tries until there is an outcome, the time is over, or a later request has made this one unwanted."""
@@ -103,11 +121,17 @@ class Session:
             self._placed[str(params.get("id"))] = None
         if len(self._placed) > PLACED_KEPT:
             self._placed.popitem(last=False)
+        lease = self.hold.lease if method.startswith(FENCED) else None
+        if lease is not None:
+            self.hold.raise_if_lost()
         if params.get("first"):
             await self._stays.wait()
         while (left := deadline - time.monotonic()) > 0 and (connection := await self._connected(left)):
             if not is_wanted():
                 problem = Error("superseded", "a later request for this order has taken its place")
+                break
+            if lease and lease != self.hold.lease:  # what the last holder has decided must not pass as the next one's
+                problem = Error("lease_ended", "this copy has lost the key meanwhile")
                 break
             timeout = {"timeout_ms": max(1, int((deadline - time.monotonic()) * 1000))}
             sent = params | timeout if "timeout_ms" in params else dict(params)
@@ -144,6 +168,8 @@ class Session:
         raise self.failure or Refused(problem.reason, problem.text)
 
     async def _try(self, connection: Connection, method: str, params: Fields) -> Fields:
+        if method == "lease.renew":
+            return await self._renew(connection)
         count = 1 if params.get("first") else 0
         self._first_tries += count
         # To leave would end a lease that ends with its socket.
@@ -154,6 +180,27 @@ class Session:
         finally:
             self._first_tries -= count
             self._try_has_ended.set()
+
+    async def _renew(self, connection: Connection) -> Fields:
+        lease = self.hold.lease
+        try:
+            result = await connection.call("lease.renew", {"lease": lease} if self.hold.is_exclusive else {})
+        except Refused as why:
+            if why.reason == "lease_ended":
+                self._note_end(lease)
+            raise
+        self._note_lease(result["lease"])
+        return result
+
+    def _note_lease(self, lease: int | None) -> None:
+        if self.hold.is_exclusive:
+            self.hold.note_granted(lease)
+        else:
+            self.inbox.note_lease(lease)
+
+    def _note_end(self, lease: int) -> None:
+        self.hold.note_ended(lease)
+        self.inbox.arrived.set()
 
     async def _leave(self, connection: Connection) -> None:
         """A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home."""
@@ -205,6 +252,7 @@ class Session:
         self.failure, self._connection = why, None
         self._settled.set()
         self.inbox.arrived.set()
+        self.hold.changed.set()
 
     async def _keep(self) -> None:
         try:
@@ -239,6 +287,10 @@ class Session:
         def notify(method: str, told: Fields) -> None:
             if method == "gateways":
                 self._nodes.learn(told["gateways"], url)
+            elif method == "lease_granted":
+                self.hold.note_granted(told["lease"])
+            elif method == "lease_ended" and self.hold.lease:
+                self._note_end(told["lease"])
             else:
                 self.inbox.notify(method, told)
         connection = await Connection.open(url, self._tls, notify)
@@ -251,6 +303,7 @@ class Session:
             if isinstance(why, Error) and (why.reason in INCONCLUSIVE or self._nodes.is_hearsay(url)):
                 raise Disconnected(why.text) from why
             raise
+        self.hold.is_exclusive = "copy" in welcome
         self._nodes.note_login(url, welcome, time.monotonic())
         return Login(url, connection, welcome, time.monotonic() - asked_at)
 
@@ -260,25 +313,26 @@ class Session:
     async def _go_on_with(self, login: Login) -> None:
         """Requests wait neither for the subscriptions nor for the lease, which needs a master."""
         self._note_login(login.url, login.welcome)
+        renewal = asyncio.create_task(self._hold_lease(login))  # first, since it names the holder of the requests
         self._use(login.connection)
         try:
             async with patience(LOGIN_SECONDS):
-                await asyncio.gather(self._subscribe(login.connection, login.welcome), self._hold_lease(login))
+                await asyncio.gather(self._subscribe(login.connection, login.welcome), renewal)
         except (Disconnected, Refused, TimeoutError):
             await login.connection.close()
 
     async def _hold_lease(self, login: Login) -> None:
         try:
-            login.welcome["lease"] = (await login.connection.call("lease.renew", {}))["lease"]
+            login.welcome["lease"] = (await self._renew(login.connection))["lease"]
         except Refused:
-            login.welcome["ready"] = False
+            login.welcome["ready"] = self.hold.is_lost
             return
-        self.inbox.note_lease(login.welcome["lease"])
         self._nodes.note_login(login.url, login.welcome, time.monotonic())
         self._tell_former_nodes()
 
     def _note_login(self, url: str, welcome: Fields) -> None:
         if self.welcome:
+            self.welcome["lease"] = self.welcome["lease"] or self.hold.lease  # it may have come after the login
             self._nodes.note_login(self._url, self.welcome, time.monotonic())
         self.welcome, self._url = welcome, url
         log.info("connected to %s", welcome["node"])
@@ -293,7 +347,8 @@ class Session:
         """Moves to the node that sends the orders of the key's first pool. Without such a home, to the quickest."""
         if not self.welcome["ready"] or not self._connection:
             return
-        pools = self.welcome["pools"] if self.welcome["early"] else []
+        # A waiting copy stays where it is, so that it does not lose its node together with the holder.
+        pools = self.welcome["pools"] if self.welcome["early"] and self.hold.is_held else []
         home = self.inbox.homes.get(pools[0]["name"]) if pools else None
         if trip := self._connection.least_round_trip:
             self._nodes.note_trip(self._url, trip, time.monotonic())
@@ -361,7 +416,7 @@ class Session:
             await asyncio.gather(connection.call("orders.subscribe", dict(self.inbox.resume), self.inbox.begin_stream),
                                  self._subscribe_status(connection))
         if welcome["lease"]:
-            self.inbox.note_lease(welcome["lease"])
+            self._note_lease(welcome["lease"])
         # Channels that do not exist must not take the places of those that do.
         topics = sorted(self.markets, key=lambda topic: topic in self.inbox.unknown_topics)
         calls = [connection.call("market.subscribe", self.markets[topic]) for topic in topics]
@@ -380,4 +435,5 @@ class Session:
     def _signed_login(self) -> Fields:
         now, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
         signature = hmac.new(self._secret.encode(), f"{now}\n{nonce}\n".encode(), hashlib.sha256).hexdigest()
-        return {**self._login, "api_version": API_VERSION, "timestamp_ms": now, "nonce": nonce, "signature": signature}
+        return {**self._login, "lease": self.hold.lease, "api_version": API_VERSION, "timestamp_ms": now,
+                "nonce": nonce, "signature": signature}

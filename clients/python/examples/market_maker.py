@@ -4,11 +4,13 @@ It trades at the exchange of the key's first pool, as in: market_maker.py BTCUSD
 """
 import argparse
 import asyncio
+import contextlib
 import re
+import signal
 import sys
 from decimal import Decimal
 
-from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
+from cafnode import Client, Error, Fill, Instrument, KeyLost, Side, Stale, Ticker
 
 
 def positive(text: str) -> Decimal:
@@ -52,29 +54,38 @@ async def protect(client: Client, instrument: Instrument, mark: Decimal) -> None
         await client.place(NAME, side, "position", trigger_price=trigger, protective=True, label=STOP_LABEL)
 
 
+async def trade(client: Client, instrument: Instrument) -> None:
+    async for event in client.events():
+        try:
+            if isinstance(event, Ticker) and (mark := event.mark or event.last):  # spot has no mark
+                steps = [protect(client, instrument, mark)] if OPTIONS.stop else []
+                steps += [quote(client, instrument, side, mark) for side in SIDES]
+                for why_not in await asyncio.gather(*steps, return_exceptions=True):
+                    if why_not:
+                        raise why_not  # only now, or the next tick could repeat a step that is still under way
+            elif isinstance(event, Stale):
+                await client.cancel_all()
+            elif isinstance(event, Fill):
+                print(f"{event.side} {event.amount} at {event.price}; position {event.position}", flush=True)
+        except Error as why:
+            print(why, flush=True)
+
+
 async def main() -> None:
-    async with Client.from_environment() as client:
+    if task := asyncio.current_task():  # a clean exit hands the quotes to a copy that waits
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, task.cancel)
+    async with Client.from_environment(wait_for_key=False) as client:
         instrument = await client.instrument(NAME)
-        await client.subscribe("ticker", NAME, interval_ms=1000)
-        async for event in client.events():
-            try:
-                if isinstance(event, Ticker) and (mark := event.mark or event.last):  # spot has no mark
-                    steps = [protect(client, instrument, mark)] if OPTIONS.stop else []
-                    steps += [quote(client, instrument, side, mark) for side in SIDES]
-                    for why_not in await asyncio.gather(*steps, return_exceptions=True):
-                        if why_not:
-                            raise why_not  # only now, or the next tick could repeat a step that is still under way
-                elif isinstance(event, Stale):
-                    await client.cancel_all()
-                elif isinstance(event, Fill):
-                    print(f"{event.side} {event.amount} at {event.price}; position {event.position}", flush=True)
-            except Error as why:
-                print(why, flush=True)
+        await client.subscribe("ticker", NAME, interval_ms=1000)  # so a copy that waits has a price at once
+        while True:
+            await client.wait_for_key()
+            with contextlib.suppress(KeyLost):
+                await trade(client, instrument)
 
 
 try:
     asyncio.run(main())
 except Error as fault:
     sys.exit(str(fault))
-except KeyboardInterrupt:
+except (KeyboardInterrupt, asyncio.CancelledError):
     pass

@@ -89,10 +89,13 @@ STRATEGY_SESSION = Object(
     Field("lease", INTEGER, "the number of the lease"),
     Field("timeout_ms", INTEGER, "how long the lease lasts without a renewal"),
     Field("node_lost", BOOLEAN, "another node has taken the lease from a lost node, and has not heard the strategy"),
-    Field("nodes", ListOf(TEXT), "the nodes that hold the lease"))
+    Field("nodes", ListOf(TEXT), "the nodes that hold the lease"),
+    optional("waiting", BOOLEAN, "it waits for an exclusive key"))
 
 LEASE = "the longest lease that the key may take"
 RESTORE_WITHIN = "an order that was [lost](../concepts/orders.md#after-a-loss) for longer stays cancelled"
+EXCLUSIVE = "[one process holds the key](../guides/programs.md#one-holder) at a time"
+SUCCESSOR_WITHIN = "so long an exclusive key may be without a holder before it is flattened"
 LABEL_IS_ID = "equal labels of a [Deribit bot](../guides/deribit-bots.md) are the same order"
 
 STRATEGY_KEY = Object(
@@ -107,6 +110,9 @@ STRATEGY_KEY = Object(
     optional("max_leverage", DECIMAL, "the highest that it may set"),
     Field("flatten_on_lease_end_percent", OrNull(DECIMAL), f"{FLATTEN_ON_LEASE_END}; null if they stay"),
     Field("created_ms", INTEGER, "Unix time of its creation"),
+    optional("exclusive", BOOLEAN, EXCLUSIVE),
+    optional("successor_within_ms", INTEGER, SUCCESSOR_WITHIN),
+    optional("saved_ms", INTEGER, "Unix time of its [saved value](../guides/programs.md#saved-state), if it has one"),
     Field("sessions", ListOf(STRATEGY_SESSION)),
     Field("open_orders", INTEGER, "the number of its open orders"),
     base=LIMITED)
@@ -116,6 +122,26 @@ STRATEGIES = Object(
     Field("keys", ListOf(STRATEGY_KEY), "revoked keys too"),
     Field("pools", ListOf(LIMITED), "the pools, and the node's own connections that stand for a pool"),
     *HALTS_AND_RESTRICTIONS)
+
+PROGRAM_EXIT = Object(
+    "program_exit", "How a copy of a program has ended.",
+    Field("how", TEXT, "as `exit code 3` or `signal 9`"),
+    Field("at_ms", INTEGER, "Unix time of the end"),
+    Field("output", TEXT, "its last lines on standard output and standard error"))
+
+PROGRAM_HOST = Object(
+    "program_host", "A node at which a program is offered, or was.",
+    Field("node", TEXT),
+    Field("state", Words("holding", "waiting", "starting", "restarting", "gone"),
+          "`starting` means that its copy has not logged in, and `gone` that the node has no runner"),
+    Field("version", TEXT, "a digest of the command, and of the files that it names"),
+    Field("last_exit", OrNull(PROGRAM_EXIT)))
+
+PROGRAM = Object(
+    "program", "A [program](../guides/programs.md) that runners offer.",
+    Field("name", TEXT, "that of its key"),
+    Field("hosts", ListOf(PROGRAM_HOST)),
+    Field("failure", OrNull(TEXT), "why it has halted its key; null if it has not, or after a resume"))
 
 RULE_CHANGE = Object(
     "rule_change", "The result of a change of keys, limits, halts or positions.",
@@ -218,6 +244,8 @@ KEY_REQUEST = Object(
     optional("may_set_leverage", BOOLEAN, "the key may set the leverage of its pools' accounts"),
     optional("max_leverage", DECIMAL, "it may set the leverage up to this"),
     optional("flatten_on_lease_end_percent", DECIMAL, FLATTEN_ON_LEASE_END),
+    optional("exclusive", BOOLEAN, EXCLUSIVE),
+    optional("successor_within_ms", INTEGER, f"{SUCCESSOR_WITHIN}: at most 86,400,000, by default 10,000"),
     *NEW_LIMITS)
 
 LIMITS_REQUEST = Object(
@@ -261,6 +289,10 @@ AREA = Area("Strategies and limits", (
     Route("DELETE /api/v1/keys/{name}", "operate", "delete_key", "Revokes a key.", {200: RULE_CHANGE},
           query=(TIMEOUT,),
           notes="The key's sockets are closed, and its orders are cancelled. Its limits, halt and positions stay."),
+    Route("POST /api/v1/keys/{name}/clear-saved", "operate", "post_clear_saved",
+          "Deletes the value that a key has saved.", {200: RULE_CHANGE}, query=(TIMEOUT,)),
+    Route("GET /api/v1/programs", "read", "get_programs", "Lists the programs, with their hosts and last exits.",
+          {200: Object("programs", "The programs of all hosts.", Field("programs", ListOf(PROGRAM)))}),
     Route("POST /api/v1/limits", "operate", "post_limits", "Sets the limits of a key or pool.", {200: LIMIT_CHANGE},
           query=(TIMEOUT,), body=LIMITS_REQUEST,
           notes="Give either `key` or `pool`, and `clear` or at least one [limit](../guides/risk.md#limits). The other "

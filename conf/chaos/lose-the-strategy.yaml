@@ -1,0 +1,33 @@
+apiVersion: caf-node/v1
+kind: Chaos
+name: lose-the-strategy
+description: A strategy is killed, and then its host is killed and frozen. Each time another copy gets the key and quotes.
+
+stage: {nodes: 3, distances: metro, pool: {durability: direct}, program: true}
+
+invariants:
+  - {id: the-key-is-not-halted, event: program_failed, at_most: 0}
+
+steps:
+  - wait: 3s
+  - id: killed
+    fault: {type: kill_actor, target: programs/maker/process}
+    expect:
+      - {event: program_ended, within: 5s}
+      - {event: key_passed, within: 10s}
+      - {metric: caf_node_orders, at_least: 2, within: 15s}
+  - wait: 12s   # the key returns to the home's copy
+  - id: host-killed
+    fault: {type: kill_node, target: home, for: 4s}
+    expect:
+      - {event: key_passed, within: 10s}
+      - {metric: caf_node_orders, at_least: 2, within: 15s}
+      - {event: pool_recovered, within: 30s}
+  - wait: 12s
+  - id: host-frozen
+    fault: {type: freeze_node, target: home, for: 5s}
+    expect:
+      - {event: key_passed, within: 10s}
+      - {metric: caf_node_orders, at_least: 2, within: 15s}
+      - {event: pool_recovered, within: 30s}
+  - wait: 3s
