@@ -71,6 +71,7 @@ sight cluster_sight(const std::vector<node_snapshot>& nodes) {
       continue;
     all.nodes.push_back(node.node.name);
     all.orders_in_doubt += node.seen.orders_in_doubt;
+    all.orders_open += node.answers ? node.seen.orders_open : 0;
     all.faults += node.seen.faults;
     for (const auto& view : node.seen.members)
       if (std::ranges::count(all.cluster, view.node, &seen_node::name) != 0)

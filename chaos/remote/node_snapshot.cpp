@@ -111,6 +111,7 @@ base::result<node_snapshot, call_failure> read_snapshot(const json_caller& api, 
       out.pools.push_back(pool_in(row));
   for (const auto& row : connections.rows) {
     out.seen.connections.push_back({text_in(row, "name"), text_in(row, "path"), text_in(row, "phase")});
+    out.seen.orders_open += static_cast<std::size_t>(number_in(member_of(row, "orders"), "open"));
     out.links[text_in(row, "name")] = {text_in(row, "exchange"),
                                        static_cast<std::size_t>(number_in(member_of(row, "orders"), "in_doubt"))};
   }

@@ -220,6 +220,8 @@ std::uint64_t scene::count(std::string_view name) const {
   if (name == "actors_away")
     return static_cast<std::uint64_t>(std::ranges::count_if(
         actors_, [](const auto& one) { return one.second != "running" && !comes_and_goes(one.first, one.second); }));
+  if (name == "orders_open")
+    return seen_.orders_open;
   return name == "nodes" ? seen_.nodes.size() : seen_.orders_in_doubt;
 }
 

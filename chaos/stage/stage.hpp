@@ -48,6 +48,7 @@ struct sight {
   std::vector<seen_connection> connections;
   std::vector<shown_member> members;
   std::size_t orders_in_doubt = 0;
+  std::size_t orders_open = 0;
   std::map<std::string, double, std::less<>> metrics; // by name, summed over their labels; where there are any
   std::size_t faults = 0;                             // that nodes and exchange say are under way
 

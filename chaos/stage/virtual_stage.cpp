@@ -146,6 +146,7 @@ void virtual_stage::look_into(const followed& one, sight& into) {
       into.connections.push_back({record->name(), is_cluster ? name + ":/" + view.path : view.path,
                                   std::string{session::to_string(view.phase)}});
     into.orders_in_doubt += record->counters.orders_in_doubt.load();
+    into.orders_open += record->counters.orders_open.load();
   }
 }
 

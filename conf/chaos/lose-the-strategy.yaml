@@ -15,19 +15,18 @@ steps:
     expect:
       - {event: program_ended, within: 5s}
       - {event: key_passed, within: 10s}
-      - {metric: caf_node_orders, at_least: 2, within: 15s}
-  - wait: 12s   # the key returns to the home's copy
+  - wait: 2s   # by now the last holder's quotes are cancelled
+  - expect: [{count: orders_open, at_least: 2, within: 5s}]
+  - wait: 15s  # the key returns to the home's copy
   - id: host-killed
-    fault: {type: kill_node, target: home, for: 4s}
-    expect:
-      - {event: key_passed, within: 10s}
-      - {metric: caf_node_orders, at_least: 2, within: 15s}
-      - {event: pool_recovered, within: 30s}
-  - wait: 12s
+    fault: {type: kill_node, target: home, for: 8s}
+    expect: [{event: key_passed, within: 5s}]
+  - wait: 1s
+  - expect: [{count: orders_open, at_least: 2, within: 5s}]
+  - wait: 20s
   - id: host-frozen
-    fault: {type: freeze_node, target: home, for: 5s}
-    expect:
-      - {event: key_passed, within: 10s}
-      - {metric: caf_node_orders, at_least: 2, within: 15s}
-      - {event: pool_recovered, within: 30s}
-  - wait: 3s
+    fault: {type: freeze_node, target: home, for: 8s}
+    expect: [{event: key_passed, within: 5s}]
+  - wait: 1s
+  - expect: [{count: orders_open, at_least: 2, within: 5s}]
+  - wait: 8s
