@@ -135,6 +135,10 @@ bool has_request_under_way(const orders::ledger& ledger, std::string_view key, s
     const auto& attempt = order->latest();
     if (orders::wants_again(*order) && !order->asked.is_protective) // it may have terms that the exchange has not seen
       return true;
+    // An exchange that has acknowledged a request may carry it out after its deadline, and the stream then tells.
+    if (attempt.standing == orders::standing::asked ||
+        (attempt.standing == orders::standing::open && attempt.edit && !attempt.has_unknown_edit()))
+      return true;
     return !attempt.is_over() && ((!attempt.is_known() && may_arrive(attempt.valid_until_ms)) ||
                                   (attempt.edit && may_arrive(attempt.edit->valid_until_ms)));
   });

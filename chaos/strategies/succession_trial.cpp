@@ -24,6 +24,7 @@ constexpr const char* shared_key = "maker";
 constexpr auto strategy_lease_time = 5s;
 constexpr auto request_every = 300ms;
 constexpr auto successor_within = 3s;
+constexpr auto order_within = 5s; // it also waits for the rate that is left to its node
 // Each request has a price of its own, by which the exchange's log shows whose it was.
 constexpr std::int64_t first_prices_from = 50'000;
 constexpr std::int64_t second_price = 53'000;
@@ -207,6 +208,7 @@ private:
     if (second_)
       second_->tick();
     if (second_ && second_->held() != 0 && !std::exchange(has_second_begun_, true)) {
+      passed_us_ = world_.age_us();
       call(second_, "order.place", quote("anchor", second_price));
       call(second_, "state.save", {{"value", "second"}});
       next_request_at_ = now;
@@ -295,9 +297,9 @@ private:
                             step.price.to_string(), (step.at_us - second_us) / 1000));
       }
     const bool has_bound = is_calm() && scene_ != scene::copy_hangs && !is_engine_slow_;
-    if (has_bound && second_us - struck_us_ > successor_within / 1us)
-      blame("succession_slow",
-            fmt::format("the second copy's order came {} ms after the loss", (second_us - struck_us_) / 1000));
+    if (has_bound && (passed_us_ - struck_us_ > successor_within / 1us || second_us - struck_us_ > order_within / 1us))
+      blame("succession_slow", fmt::format("the second copy had the key {} ms after the loss, and an order after {} ms",
+                                           (passed_us_ - struck_us_) / 1000, (second_us - struck_us_) / 1000));
   }
 
   void check_log() {
@@ -324,6 +326,7 @@ private:
   std::size_t home_ = 0;
   std::int64_t requests_ = 0; // of the first copy
   std::int64_t struck_us_ = 0;
+  std::int64_t passed_us_ = 0;
   std::uint64_t ended_lease_ = 0;
   base::time_point first_runs_from_{};
   base::time_point next_request_at_{};

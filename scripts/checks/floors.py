@@ -101,7 +101,7 @@ EDGES = {
                GATEWAY},
     "apps": {BASE, JSON, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
              IDENTITY, NET, CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY,
-             EGRESS, ASSEMBLY, TRADING, HISTORY, MIGRATE, OLD_HISTORY},
+             EGRESS, ASSEMBLY, TRADING, HISTORY, MIGRATE, OLD_HISTORY, CLIENT},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and
@@ -148,7 +148,7 @@ WALLS = {
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),
     "c-ares": (r"ares\.h", {NET}),
     "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, SIM_HOST, DERIBIT, *REST_DIALECTS, WIRE,
-                              "bench", CLIENT}),
+                              "bench", "apps", CLIENT}),
     "SQLite": (r"sqlite3\.h", {CONFIG_STORE, "chaos"}), # there it gets a disk in memory
     "CLI11": (r"CLI/", {"apps", "sim", "chaos", "bench"}),
     "doctest": (r"doctest/", set()),

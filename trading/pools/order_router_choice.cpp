@@ -336,8 +336,8 @@ void order_router::cancel_unowned(job& one, const std::string& connection, const
   }
   one.hindrance = no_master;
   one.is_doubtful = true; // whatever is found from now on may be the work of this
-  one.command =
-      at_.out.push(command::unwanted{connection, known->number, std::get<session::cancel_order>(one.wanted.wish).note});
+  const auto& cancel = std::get<session::cancel_order>(one.wanted.wish);
+  one.command = at_.out.push(command::unwanted{connection, known->number, cancel.note, cancel.holder});
   withdraw(one);
 }
 

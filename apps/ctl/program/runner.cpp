@@ -120,7 +120,7 @@ private:
     json::object offer;
     offer["version"] = version_;
     if (copy_ || exit_)
-      offer["copy"] = copy_ ? json::value{json::string_view{copy_->name}} : exit_->at("copy");
+      offer["copy"] = copy_ ? json::value(copy_->name) : exit_->at("copy");
     const auto offered = co_await ask(*link, "program.offer", offer);
     if (!offered)
       co_return note_refusal(offered.fault());
@@ -250,6 +250,7 @@ std::optional<runner_failure> run_program(const std::vector<std::string>& comman
   auto login = strategy::options_from_environment();
   if (!login || login.value().nodes.empty())
     return runner_failure{.text = login ? "CAF_GATEWAY names no node" : login.fault().text};
+  login.value().session = "runner";
   auto node = strategy::parse_address(login.value().nodes.front());
   if (!node)
     return runner_failure{.text = node.fault().text};

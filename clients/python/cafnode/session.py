@@ -11,7 +11,7 @@ import time
 from typing import Callable, Sequence
 
 from .connection import Connection, Fields
-from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
+from .errors import Disconnected, Error, KeyLost, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
 from .key_hold import KeyHold
 from .node_list import NodeList
@@ -151,6 +151,8 @@ class Session:
                                   "its event, or repeat the request with that id")
                 may_be_done, problem = True, why
             except Refused as why:
+                if why.reason == "lease_ended" and not may_be_done:
+                    self.hold.raise_if_lost()
                 if why.reason != "not_master" and not (may_be_done and why.reason in INCONCLUSIVE):
                     raise
                 problem = why
@@ -165,7 +167,8 @@ class Session:
             last = problem.text.replace("nothing was sent", "it was not sent again")
             raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {last}"
                           if isinstance(problem, Refused) else problem.text, "maybe")
-        raise self.failure or Refused(problem.reason, problem.text)
+        refusal = KeyLost if lease and problem.reason == "lease_ended" else Refused
+        raise self.failure or refusal(problem.reason, problem.text)
 
     async def _try(self, connection: Connection, method: str, params: Fields) -> Fields:
         if method == "lease.renew":
