@@ -32,6 +32,8 @@ def call_single(client, market):
     wait_for("the account is read", lambda: client.change("GET", "accounts")["accounts"][0]["read_ms"])
     client.change("POST", "flatten?timeout_ms=300", {"key": "maker"})
     client.change("POST", "resume", {"key": "maker"})
+    client.insist("POST", "keys/maker/clear-saved")
+    client.insist("GET", "programs")
     for kind in "fills", "orders", "changes", "days":
         wait_for(f"the history has {kind}", lambda: client.insist("GET", f"history/{kind}?from_ms=0")[kind])
     client.insist("GET", "history/copy?kind=fills&first_number=1")

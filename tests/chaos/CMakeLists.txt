@@ -132,9 +132,11 @@ foreach(venue IN ITEMS deribit bybit okx binance)
   add_test(NAME many_${venue}_protection COMMAND caf-chaos protection --venue ${venue} --first 5 --seeds 200)
   add_test(NAME some_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --seeds 8)
   add_test(NAME many_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --first 9 --seeds 200)
-  set_tests_properties(some_${venue}_accounts some_${venue}_protection some_${venue}_takeover
+  add_test(NAME some_${venue}_succession COMMAND caf-chaos succession --venue ${venue} --seeds 12)
+  add_test(NAME many_${venue}_succession COMMAND caf-chaos succession --venue ${venue} --first 13 --seeds 300)
+  set_tests_properties(some_${venue}_accounts some_${venue}_protection some_${venue}_takeover some_${venue}_succession
                        PROPERTIES LABELS chaos TIMEOUT 600)
-  set_tests_properties(many_${venue}_accounts many_${venue}_protection many_${venue}_takeover
+  set_tests_properties(many_${venue}_accounts many_${venue}_protection many_${venue}_takeover many_${venue}_succession
                        PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
 # Queries that the rate limit put off: a wrong first reading, a trade by hand and a delisting were found minutes late.

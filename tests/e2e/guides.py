@@ -19,7 +19,7 @@ COMMAND_SECONDS_MAX = 600  # freeze-every-actor takes about six minutes
 NEEDS_SYSTEMD = re.compile(r"(sudo )?systemctl ")
 TESTED_ELSEWHERE = {"cpp-client": "package/package_test.py", "using-the-library": "package/package_test.py",
                     "deploy": "e2e/manual_hosts.py", "operations": "e2e/emergencies.py",
-                    "testnet": "e2e/testnet_guide.py"}
+                    "testnet": "e2e/testnet_guide.py", "programs": "e2e/programs.py"}
 
 
 class Guide(NamedTuple):

@@ -75,6 +75,8 @@ async def every_method_is_as_described(binaries):
         await silent.notice("lease_ended")
         missing = {*METHODS, *DOCUMENT["x-notifications"]} - Socket.seen
         missing -= {"early_order", "early_fill"}  # they need a pool: see direct_pool.py
+        missing -= {"state.save", "state.load", "lease_granted"}  # see exclusive_keys.py
+        missing -= {"program.offer", "program.exited", "program_start", "program_stop"}  # see programs.py
         missing -= {"gateways"}  # it needs a cluster: see strategy_ways.py
         missing -= {"account.set_leverage"}  # Deribit has no leverage: see strategy_stops.py
         missing -= {"history.fills", "history.orders", "history.changes", "history.days"}  # see history.py

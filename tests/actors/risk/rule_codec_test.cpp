@@ -2,6 +2,9 @@
 #include "actors/risk/rule_fields.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
+#include <ranges>
+#include <set>
+
 namespace cafnode::risk {
 
 namespace {
@@ -29,7 +32,18 @@ std::vector<command::any> every_command() {
       command::pool_replaced{"a", "p", "r", 7},
       command::bind_pools{{"q", "r"}},
       command::bind_units{"maker", "q", "BTC", {"USD", dec("10")}, {"BTC", dec("1")}},
-      command::close_for_stop{{"s@maker", "q", "maker", "BTC", venues::side::buy, dec("3"), dec("2"), 4}, dec("1")}};
+      command::close_for_stop{{"s@maker", "q", "maker", "BTC", venues::side::buy, dec("3"), dec("2"), 4}, dec("1")},
+      command::create_key{{.name = "sole", .secret = base::secret{"hush"}, .is_exclusive = true}},
+      command::hold_lease{"sole", "s~c", 1'000},
+      command::offer_program{"sole", "c", "v"},
+      command::pass_key{"sole", "s~c", 0},
+      command::save_value{"sole", {std::make_shared<const std::string>("kept"), 3, 4, 5}},
+      command::recall_holder{"sole", 3, "why"},
+      command::clear_value{"other"},
+      command::leave_key{"sole", "t~d", true},
+      command::end_key_lease{"sole", 2, {"a"}, "why"},
+      command::desert_key{"sole", 2},
+      command::end_program{"sole", "d", {"exit code 3", 6}, true, true, 7, 8}};
 }
 
 template<class Read>
@@ -43,7 +57,8 @@ void check_only_whole(const std::string& bytes, Read read) {
 } // namespace
 
 TEST_CASE("each rule command is read as it was written, whole or not at all") {
-  REQUIRE(every_command().size() == std::variant_size_v<command::any>);
+  const auto kinds = every_command() | std::views::transform(&command::any::index) | std::ranges::to<std::set>();
+  REQUIRE(kinds.size() == std::variant_size_v<command::any>);
   for (const auto& each : every_command())
     check_only_whole(written(each), read_command);
   CHECK_FALSE(read_command("\x07"));
@@ -67,7 +82,8 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
   CHECK(read.positions().correction("key:maker", "q", "BTC") == dec("9"));
   CHECK_FALSE(read.positions().find("pool:q", "q", "BTC")->is_certain);
   CHECK(read.flattens().at("pool:r").left.at(0).size == dec("2"));
-  CHECK((read.version() == rules.version() && read.last_lease() == 1));
+  CHECK((read.version() == rules.version() && read.last_lease() == 3));
+  CHECK((read.lines().at("sole").holder == 3 && *read.saved().at("sole").text == "kept"));
 }
 
 TEST_CASE("rate meters are read as they were written, whole or not at all") {
