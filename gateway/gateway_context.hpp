@@ -19,7 +19,6 @@
 #include "runtime/base/token_bucket.hpp"
 
 #include <memory>
-#include <vector>
 
 namespace cafnode::history {
 class service;

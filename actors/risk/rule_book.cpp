@@ -255,6 +255,51 @@ applied_units scope_limits::units_of(std::string_view instrument) const {
   return units;
 }
 
+rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
+  rule_result result;
+  for (auto* targets : {&flattens_, &stop_targets_})
+    for (auto& [name, target] : *targets)
+      if (target.node == node && !target.is_over) {
+        target.node = successor;
+        target.is_attended = false;
+        ++version_;
+      }
+  for (auto& [key, line] : lines_)
+    if (const auto host = line.hosts.find(node); host != line.hosts.end() && host->second.is_offered) {
+      host->second.is_offered = false;
+      ++version_;
+    }
+  for (auto next = leases_.begin(); next != leases_.end();) {
+    auto& lease = (next++)->second;
+    if (std::erase(lease.holders, node) == 0)
+      continue;
+    ++version_;
+    if (!lease.holders.empty())
+      continue;
+    if (lease.is_orphan || (node != successor && lease.timeout_ms <= node_loss_grace.count())) {
+      lease_editor{*this, successor}.end_lease(lease.number, fmt::format("{} was lost, and it has not come back", node),
+                                               result);
+      continue;
+    }
+    lease.is_orphan = true;
+    lease.holders.push_back(successor);
+  }
+  return result;
+}
+
+void rule_book::restart() {
+  constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
+  rule_result unheard;
+  while (!leases_.empty())
+    lease_editor{*this, {}}.end_lease(leases_.begin()->first, {}, unheard);
+  for (auto& [key, line] : lines_)
+    for (auto& [node, host] : line.hosts)
+      host.is_offered = false;
+  for (auto& [scope, flatten] : flattens_)
+    flatten.is_attended = false;
+  last_lease_ = (last_lease_ / leases_of_one_run + 1) * leases_of_one_run;
+}
+
 rule_result rule_book::apply(const command::any& what, const std::string& sender) {
   const auto scope = scope_of(what);
   const auto read = CAFNODE_MUTANT(old_change_applies) ? std::nullopt : read_version_of(what);

@@ -8,7 +8,6 @@
 #include "runtime/net/local_socket.hpp"
 #include "runtime/net/tls_context.hpp"
 
-#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>

@@ -96,7 +96,7 @@ public:
                       "sent. --exchange takes the one that the nodes are connected to",
                       options_.exchange->where)};
     if (options_.pool)
-      pool_.emplace(cluster_, options_.trader, *options_.pool, trades_alone() ? "" : prefix, options_.seed, market());
+      pool_.emplace(cluster_, options_.trader, *options_.pool, trades_alone_ ? "" : prefix, options_.seed, market());
     else
       own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1), market());
     return std::nullopt;
@@ -198,7 +198,7 @@ public:
     if (own_)
       return own_->ask(index, wanted);
     auto passive = wanted; // a taker would trade against the orders of others, and leave a position behind
-    if (!trades_alone() && index >= options_.listed_operations)
+    if (!trades_alone_ && index >= options_.listed_operations)
       passive.ticks_away = std::abs(wanted.ticks_away);
     pool_->ask(passive);
   }
@@ -210,7 +210,7 @@ public:
   std::string audit() override { return exchange_ ? exchange_->audit() : std::string{}; }
 
   void drop_other_orders(exchange_story& exchange) const override {
-    if (!trades_alone())
+    if (!trades_alone_)
       keep_own_orders(exchange, pool_->marks());
   }
 
@@ -229,8 +229,6 @@ private:
     injected_fault what;
     std::int64_t until_us = 0;
   };
-
-  [[nodiscard]] bool trades_alone() const { return launcher_ && !launcher_->plan().stage.has_program; }
 
   void set_up_process_faults() {
     constexpr std::size_t first_probe = 1'000'000'000; // no operation of a workload has such a number
@@ -316,6 +314,7 @@ private:
 
   const remote_options options_;
   std::unique_ptr<own_house> launcher_;
+  const bool trades_alone_ = launcher_ && !launcher_->plan().stage.has_program;
   remote_cluster cluster_;
   std::optional<remote_exchange> exchange_;
   node_injector node_faults_{cluster_};

@@ -104,8 +104,8 @@ const std::vector<std::string_view>& metric_words() {
 }
 
 const std::vector<std::string_view>& count_words() {
-  static const std::vector<std::string_view> words{"orders_in_doubt", "connections_live", "connections_away",
-                                                   "actors_away", "nodes", "orders_open"};
+  static const std::vector<std::string_view> words{
+      "orders_in_doubt", "connections_live", "connections_away", "actors_away", "nodes", "orders_open"};
   return words;
 }
 

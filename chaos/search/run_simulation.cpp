@@ -133,8 +133,7 @@ driver::simulation_info run_simulation::info() const {
     return {.name = "succession",
             .help = "Simulate two copies of a strategy with one exclusive key, of which the older never gives up",
             .mutants = succession_mutants,
-            .seeds = 50,
-            .hunt_seeds = 200};
+            .seeds = 50};
   case run_kind::takeover:
     return {.name = "takeover",
             .help = "Simulate the loss of a direct pool's home, with bounds on a strategy's cancel and exit",

@@ -86,12 +86,12 @@ void gateway_client::tick() {
     watch(*place);
   keep_standby();
   if (!candidate_ && !(current_ && current_->is_ready) && now() >= dial_from_)
-    dial();
+    candidate_ = open(next_node_++, &gateway_client::log_in);
   if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_ &&
       (login_.copy.empty() || login_.held != 0)) {
     seek_from_ = now() + seek_pause;
     next_node_ = *home_;
-    dial();
+    candidate_ = open(next_node_++, &gateway_client::log_in);
   }
   renew();
   for (auto next = calls_.begin(); next != calls_.end();)
@@ -134,10 +134,6 @@ std::unique_ptr<gateway_client::connection> gateway_client::open(std::size_t nod
       {[this, &at, on_open] { (this->*on_open)(at); }, [this, &at](const std::string& text) { on_message(at, text); },
        on_pong, [&at](const std::string& why) { at.trouble = why; }, listener_.tap_for(at.node)});
   return opened;
-}
-
-void gateway_client::dial() {
-  candidate_ = open(next_node_++, &gateway_client::log_in);
 }
 
 void gateway_client::note_home(const boost::json::object& status) {

@@ -103,7 +103,6 @@ public:
   /// Its process stands still until then.
   void pause(base::time_point until);
 
-  /// See client_login::held.
   [[nodiscard]] std::uint64_t held() const noexcept { return login_.held; }
 
   /// Null: it is not connected.
@@ -132,7 +131,6 @@ private:
   [[nodiscard]] std::unique_ptr<connection> open(std::size_t node, void (gateway_client::*on_open)(connection&));
   [[nodiscard]] boost::json::object begin_login(connection& at);
   void subscribe(connection& at, std::function<void()> then);
-  void dial();
   void note_home(const boost::json::object& status);
   void log_in(connection& at);
   void on_login(connection& at, const call_outcome& said, std::int64_t asked_us);

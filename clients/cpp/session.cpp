@@ -42,6 +42,13 @@ error bad_option(std::string text) {
   return {error_kind::refused, "bad_request", std::move(text)};
 }
 
+void warn(const client_options& options, const std::string& text) {
+  if (options.warn)
+    options.warn(text);
+  else
+    std::fputs(("cafnode: " + text + "\n").c_str(), stderr);
+}
+
 } // namespace
 
 session::session(boost::asio::any_io_executor executor, client_options options)
@@ -146,7 +153,7 @@ task<void> session::stop(bool hands_over) {
     co_return;
   const bool are_cancelled = co_await cancel_own_orders(!is_confirmed);
   if (!are_cancelled)
-    warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
+    warn(options_, "no node could confirm the logout: orders may rest until the cluster ends the lease");
 }
 
 task<void> session::leave_key(link last, bool hands_over) {
@@ -159,7 +166,7 @@ task<void> session::leave_key(link last, bool hands_over) {
     is_done = co_await leave_key_at(address, tls_, options_, hands_over);
   }
   if (!is_done && inbox_.hold().is_held())
-    warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
+    warn(options_, "no node could confirm the logout: orders may rest until the cluster ends the lease");
 }
 
 task<void> session::log_out_beside(std::shared_ptr<session> self, std::size_t index) {
@@ -279,7 +286,7 @@ task<void> session::keep_connected(std::shared_ptr<session> self) {
 task<void> session::replace_connection() {
   if (connection_->was_unreadable())
     co_return fail({error_kind::refused, "other", connection_->close_reason()});
-  warn("leaving " + login_.node + ": " + connection_->close_reason());
+  warn(options_, "leaving " + login_.node + ": " + connection_->close_reason());
   inbox_.doubt_unlogged();
   nodes_.note_failure(login_index_, steady::now());
   doubt_markets();
@@ -381,8 +388,8 @@ task<void> session::shorten_the_way() {
       co_return;
   }
   if (nodes_.note_missed(better, steady::now()))
-    warn("orders take a detour: the home of " + pool + " is " + better +
-         ", which is at none of the addresses that answer");
+    warn(options_, "orders take a detour: the home of " + pool + " is " + better +
+                       ", which is at none of the addresses that answer");
 }
 
 task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::string only_at) {
@@ -481,13 +488,6 @@ task<void> session::give_up_markets_later(std::shared_ptr<session> self) {
   const bool has_failed = co_await self->changed_.within(market_grace, [&self] { return self->failure_.has_value(); });
   if (!has_failed)
     self->inbox_.give_up_doubted_markets();
-}
-
-void session::warn(const std::string& text) const {
-  if (options_.warn)
-    options_.warn(text);
-  else
-    std::fputs(("cafnode: " + text + "\n").c_str(), stderr);
 }
 
 } // namespace cafnode::strategy

@@ -78,7 +78,6 @@ private:
   [[nodiscard]] task<bool> cancel_own_orders(bool is_node_lost);
   void doubt_markets();
   [[nodiscard]] static task<void> give_up_markets_later(std::shared_ptr<session> self);
-  void warn(const std::string& text) const;
 
   boost::asio::any_io_executor executor_;
   client_options options_;

@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: kill-every-actor
-description: Each kind of actor, supervisor and program in the live trees is killed once while users trade, and comes back.
+description: Each kind of actor, supervisor and program is killed once while users trade, and comes back.
 
 stage: {nodes: 3, distances: metro, pool: {}, program: true}   # only without --addr
 workload: {rate: 3/s}

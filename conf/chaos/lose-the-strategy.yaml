@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: lose-the-strategy
-description: A strategy is killed, and then its host is killed and frozen. Each time another copy gets the key and quotes.
+description: A strategy is killed, then its host is killed and frozen. Each time another copy gets the key and quotes.
 
 stage: {nodes: 3, distances: metro, pool: {durability: direct}, program: true}
 

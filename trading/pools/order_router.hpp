@@ -117,7 +117,7 @@ private:
   void place_anew(job& one, const pool_spec& pool, session::place_order& order);
   void place_known(job& one, const claim_row& claim, const session::place_order& order);
   void change(job& one, const std::string& name);
-  /// False: it is no holder's cancel of a protective stop.
+  /// False: it is no holder's cancel of a protective stop, and the job has its order's number.
   [[nodiscard]] bool cancel_stop_in_log(job& one, const std::string& name);
   void cancel_unowned(job& one, const std::string& connection, const std::string& name);
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> holders_of(const job& one,

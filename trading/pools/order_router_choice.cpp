@@ -291,12 +291,10 @@ void order_router::change(job& one, const std::string& name) {
     return send(one, home_of(at_.tables().pools.at(one.pool).spec));
   const auto& [pool, connection] = holders.front();
   one.pool = pool;
-  if (is_cancel && !connection.empty()) {
+  if (is_cancel && !connection.empty())
     one.connection = connection;
-    if (cancel_stop_in_log(one, name))
-      return;
-    one.intent = at_.picture.state.ledger(connection)->book().number_of(name);
-  }
+  if (is_cancel && !connection.empty() && cancel_stop_in_log(one, name))
+    return;
   if (!connection.empty())
     return is_cancel && at_.tables().connections.at(connection).node.empty() ? cancel_unowned(one, connection, name)
                                                                              : send(one, connection);
@@ -316,8 +314,11 @@ bool order_router::cancel_stop_in_log(job& one, const std::string& name) {
   const auto holder = std::get<session::cancel_order>(one.wanted.wish).holder;
   const auto& ledger = at_.picture.state.ledger(one.connection)->book();
   const auto* order = holder != 0 ? row_of(ledger.live(), ledger.number_of(name)) : nullptr;
-  if (order == nullptr || !order->asked.is_protective || !order->is_wanted || CAFNODE_MUTANT(stop_cancelled_beside_log))
+  if (order == nullptr || !order->asked.is_protective || !order->is_wanted ||
+      CAFNODE_MUTANT(stop_cancelled_beside_log)) {
+    one.intent = ledger.number_of(name);
     return false;
+  }
   one.hindrance = no_master;
   one.is_doubtful = true;
   one.command = at_.out.push(command::unwanted{one.connection, order->number, {}, holder});
