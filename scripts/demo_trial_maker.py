@@ -31,18 +31,25 @@ def read_command(words: list[str]) -> list[str]:
 def await_key(folder: TrialFolder) -> pathlib.Path:
     """Gives the file of the key's secret, which lasts as long as the trial."""
     secret, said = folder.run / f"{KEY}.secret", ""
-    while not secret.exists():
+    while True:
         if not (members := folder.running()):
             raise TrialError("the trial has ended")
         pools = (demo_parts.ask_node(members[0].socket, "GET", "pools") or {}).get("pools")
         if pools:
-            made = subprocess.run([folder.binaries / "cafctl", "--addr", members[0].socket, "key", "create", KEY,
-                                   "--exclusive", "--secret-file", secret], capture_output=True, text=True, check=False)
-            if made.returncode != 0:
-                raise TrialError(made.stderr.strip().removeprefix("cafctl: "))
-        elif not said:
+            break
+        if not said:
             demo_parts.say(said := "waiting for the trial's pool, which needs three nodes")
         time.sleep(STEP_SECONDS)
+    keys = (demo_parts.ask_node(members[0].socket, "GET", "strategies") or {}).get("keys", [])
+    made_ms = next((key["created_ms"] for key in keys if key["name"] == KEY and not key.get("revoked")), None)
+    if made_ms is None:
+        secret.unlink(missing_ok=True)
+        made = subprocess.run([folder.binaries / "cafctl", "--addr", members[0].socket, "key", "create", KEY,
+                               "--exclusive", "--secret-file", secret], capture_output=True, text=True, check=False)
+        if made.returncode != 0:
+            raise TrialError(made.stderr.strip().removeprefix("cafctl: "))
+    elif not secret.exists() or secret.stat().st_mtime + 1 < made_ms / 1000:
+        raise TrialError(f"this command has not made the trial's key {KEY}; run `cafctl key revoke {KEY}` first")
     return secret
 
 
@@ -101,7 +108,7 @@ def serve(binaries: pathlib.Path, words: list[str]) -> int:
         runners = Runners(folder, await_key(folder), command)
         cafctl = demo_paths.typed(binaries / "cafctl")
         demo_parts.say(f"look        {cafctl} program ls;  {cafctl} order ls\n"
-                       f"break       {cafctl} sup kill programs/{KEY}, or kill -9 the node that holds the key\n"
+                       f"break       {cafctl} sup kill programs/{KEY} --node HOLDER, or kill -9 that node\n"
                        "stop        Ctrl-C\n")
         while (members := folder.running()) and not runners.failure():
             for member in members:

@@ -37,6 +37,7 @@ struct program_host {
   std::string version{};
   bool has_held = false; // that copy has been the key's holder
   program_exit last_exit{};
+  std::uint32_t failed_turns = 0; // how often in a row a copy of this version has failed as the holder
 };
 
 /// Two processes may give one session name, so the session of an exclusive key ends in the name of its copy.

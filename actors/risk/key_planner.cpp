@@ -31,6 +31,12 @@ std::string why_better(std::string_view node, const host_standing& host, const h
   return is_clearly_nearer(host, holder) ? fmt::format("{} is nearer to the exchange", node) : "";
 }
 
+/// A host whose copy keeps failing as the holder would otherwise take the quotes off the book again and again.
+base::duration recall_wait(std::uint32_t failed_turns) {
+  constexpr std::uint32_t steps_max = 4;
+  return key_planner::recall_after * (1U << (3 * std::min(std::max(failed_turns, 1U) - 1, steps_max)));
+}
+
 } // namespace
 
 struct key_planner::key_round {
@@ -53,12 +59,18 @@ struct key_planner::key_round {
     return host.empty() ? lease.holders.back() : std::string{host};
   }
 
+  [[nodiscard]] std::uint32_t failed_turns(const strategy_lease& lease) const {
+    const auto* host = entry_of(line.hosts, line.host_of(lease.session));
+    return host != nullptr ? host->failed_turns : 0;
+  }
+
   /// The best placed among the waiting copies that are heard, and of equals the first. Null: there is none.
   [[nodiscard]] const strategy_lease* successor() const {
     const strategy_lease* best = nullptr;
     const auto rank = [this](const strategy_lease& lease) {
       const auto host = around.standing_of(key, place_of(lease));
-      return std::tuple{host.is_leaving, !host.is_home,
+      // One failure may be a kill, or bad luck.
+      return std::tuple{host.is_leaving, std::max(failed_turns(lease), 1U), !host.is_home,
                         host.round_trip_us.value_or(std::numeric_limits<std::uint32_t>::max())};
     };
     for (const auto& [number, lease] : rules.leases())
@@ -122,7 +134,7 @@ std::optional<command::any> key_planner::review_holder(const key_round& round, k
   if (const auto better = why.empty() ? "" : successor->session; std::exchange(times.better_session, better) != better)
     times.better_since = round.now;
   if (why.empty() || round.around.unheard_for(round.place_of(held)) != base::duration{} ||
-      (!own.is_leaving && round.now - times.better_since < recall_after))
+      (!own.is_leaving && round.now - times.better_since < recall_wait(round.failed_turns(*successor))))
     return std::nullopt;
   return command::recall_holder{round.key, line.holder, std::move(why)};
 }
@@ -136,7 +148,8 @@ bool has_request_under_way(const orders::ledger& ledger, std::string_view key, s
     if (orders::wants_again(*order) && !order->asked.is_protective) // it may have terms that the exchange has not seen
       return true;
     // An exchange that has acknowledged a request may carry it out after its deadline, and the stream then tells.
-    if (attempt.standing == orders::standing::asked ||
+    const bool is_only_acknowledged = !attempt.is_over() && attempt.is_known() && attempt.report.updated_ms == 0;
+    if (is_only_acknowledged || attempt.standing == orders::standing::asked ||
         (attempt.standing == orders::standing::open && attempt.edit && !attempt.has_unknown_edit()))
       return true;
     return !attempt.is_over() && ((!attempt.is_known() && may_arrive(attempt.valid_until_ms)) ||

@@ -217,6 +217,7 @@ rule_result rule_book::lease_editor::take(const command::offer_program& what) {
     return {"there is no room for another program or host"};
   auto& host = line->hosts[sender_];
   host.has_held = host.has_held && host.copy == what.copy;
+  host.failed_turns = host.version == what.version ? host.failed_turns : 0;
   host.is_offered = true;
   host.copy = what.copy;
   host.version = what.version;
@@ -230,6 +231,8 @@ rule_result rule_book::lease_editor::take(const command::end_program& what) {
   auto& host = line->hosts.at(sender_);
   // A broken spare on one host must not halt a holder that works.
   const bool has_failed = !what.was_asked && ((host.copy == what.copy && host.has_held) || line->holder == 0);
+  if (host.copy == what.copy && host.has_held)
+    host.failed_turns = what.was_asked ? 0 : host.failed_turns + 1;
   host.last_exit = what.exit;
   if (host.copy == what.copy)
     host.copy.clear();
@@ -261,6 +264,9 @@ void rule_book::lease_editor::count_failure(key_line& line, const command::end_p
                                      line.why_given_up, what.key)});
   std::ranges::move(editor{book_, sender_}.take(command::halt{scope, halt}).news, std::back_inserter(result.news));
   book_.note_change(scope, book_.version_ + 1);
+  // No successor can trade now, so none is waited for.
+  line.is_deserted = false;
+  editor{book_, sender_}.flatten_deserted(what.key, result);
 }
 
 } // namespace cafnode::risk

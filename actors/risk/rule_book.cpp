@@ -255,6 +255,8 @@ applied_units scope_limits::units_of(std::string_view instrument) const {
   return units;
 }
 
+constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
+
 rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
   rule_result result;
   for (auto* targets : {&flattens_, &stop_targets_})
@@ -288,7 +290,6 @@ rule_result rule_book::lose_node(const std::string& node, const std::string& suc
 }
 
 void rule_book::restart() {
-  constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
   rule_result unheard;
   while (!leases_.empty())
     lease_editor{*this, {}}.end_lease(leases_.begin()->first, {}, unheard);
@@ -477,8 +478,12 @@ rule_result rule_book::editor::take(const command::halt& what) {
   const auto known = book_.halts_.find(what.scope);
   const auto known_past = known != book_.halts_.end() ? known->second.past_mark : 0;
   rule_result result;
-  if (what.rule.past_mark != 0 && what.rule.past_mark != known_past)
+  if (what.rule.past_mark != 0 && what.rule.past_mark != known_past) {
     suspend_targets(result);
+    // Copies that still run know later holders than this state does, and a holder's number must rise.
+    if (!book_.lines_.empty())
+      book_.last_lease_ += std::max(static_cast<std::uint64_t>(what.rule.at_ms), leases_of_one_run);
+  }
   if (what.is_waived)
     return result;
   const auto flatten = book_.flattens_.find(what.scope);
@@ -530,10 +535,10 @@ rule_result rule_book::editor::take(const command::resume& what) {
     return result;
   }
   book_.flattens_.erase(what.scope);
-  if (const auto line = book_.lines_.find(key_in(what.scope)); line != book_.lines_.end()) {
+  // A flatten that lifts its own halt must not refill the budget of a program that keeps crashing.
+  if (const auto line = book_.lines_.find(key_in(what.scope));
+      line != book_.lines_.end() && !std::exchange(line->second.why_given_up, {}).empty())
     line->second.failures_ms.clear();
-    line->second.why_given_up.clear();
-  }
   if (const auto limits = book_.limits_.find(what.scope); limits != book_.limits_.end())
     limits->second.is_loss_reached = false;
   result.news.push_back({happened::resumed, what.scope, "its halt is lifted"});

@@ -32,7 +32,7 @@ CAFNODE_STORED(position_book::move, of.account, of.instrument, of.id, of.change,
 CAFNODE_STORED(position_book, of.rows_, of.moves_, of.last_, of.outside_, of.successors_)
 CAFNODE_STORED(saved_value, of.text, of.lease, of.sequence, of.at_ms)
 CAFNODE_STORED(program_exit, of.how, of.at_ms, of.output)
-CAFNODE_STORED(program_host, of.is_offered, of.copy, of.version, of.has_held, of.last_exit)
+CAFNODE_STORED(program_host, of.is_offered, of.copy, of.version, of.has_held, of.last_exit, of.failed_turns)
 CAFNODE_STORED(key_line, of.lease, of.holder, of.last_holder, of.why_recalled, of.is_deserted, of.hosts, of.failures_ms,
                of.why_given_up)
 CAFNODE_STORED(rule_book, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,

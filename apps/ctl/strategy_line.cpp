@@ -88,7 +88,7 @@ void add_holder_options(CLI::App& create, key_options& wanted) {
   create
       .add_option("--successor-within", wanted.successor_within,
                   "Before that flatten, wait so long for another copy to take an exclusive key; by default 10s")
-      ->check(check_span_or_off)
+      ->check(check_span)
       ->needs(exclusive)
       ->needs(flatten);
 }

@@ -29,9 +29,12 @@ outcome<client_options> options_from_environment() {
     made.secret.resize(secret_bytes_max);
     file.read(made.secret.data(), secret_bytes_max);
     if (!file.is_open() || file.bad())
-      return base::failure{error{error_kind::refused, "bad_request",
-                                 "CAF_SECRET_FILE cannot be read: " + std::generic_category().message(errno)}};
+      return base::failure{
+          error{error_kind::refused, "bad_request",
+                "CAF_SECRET_FILE cannot be read: " + path + ": " + std::generic_category().message(errno)}};
     made.secret.resize(static_cast<std::size_t>(file.gcount()));
+    if (constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF"; made.secret.starts_with(byte_order_mark))
+      made.secret.erase(0, byte_order_mark.size());
   }
   if (made.key.empty() || made.secret.empty())
     return base::failure{error{error_kind::refused, "bad_request",

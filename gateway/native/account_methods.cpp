@@ -94,6 +94,8 @@ void set_account_leverage(native_call& call) {
   if (const auto most = call.key().leverage_max; most && leverage > *most)
     return call.refuse(refusal_reason::not_permitted,
                        fmt::format("the key {} may set a leverage of {} at most", call.key().name, most->to_string()));
+  if (call.key().is_exclusive && !call.context().inputs.strategies->is_current())
+    return call.refuse(refusal_reason::not_master, "this node cannot tell whether this copy still holds the key");
   if (call.socket->is_request_stale()) // its client may have set another leverage elsewhere by now
     return call.refuse(refusal_reason::expired, stall_watch::refusal_text);
   const auto answer = [respond = call.respond, name = pool->name, instrument, leverage](const read_result& said) {

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace cafnode::gateway {
 
 namespace {
@@ -16,6 +18,19 @@ void notify_of_lease(client_socket& socket, std::string_view method, std::uint64
   auto out = begin_notification(method);
   out.open_object().field("lease", lease).close_object();
   socket.send(std::move(out.close_object()).take());
+}
+
+/// A copy that has gone keeps its lease only while no other waits, as until a service manager has restarted it.
+void release_for_successor(gateway_context& context, const std::string& key, const std::string& session) {
+  const auto rules = context.rules();
+  const auto* lease = rules->find_lease(key, session);
+  if (lease == nullptr || !std::ranges::contains(lease->holders, context.inputs.node) ||
+      context.open_copies.contains({key, session}))
+    return;
+  if (risk::has_waiting_copy(*rules, key))
+    return context.inputs.strategies->release(key, session, closed_copy_lasts);
+  context.loop.post_after(closed_copy_lasts,
+                          [&context, key, session] { release_for_successor(context, key, session); });
 }
 
 } // namespace
@@ -77,8 +92,8 @@ void close_copy(const client_socket& socket, native_state& state) {
   const auto& key = socket.key()->name;
   context.open_copies.erase({key, state.session});
   // A client that this node has sent away, or has left waiting, is on its way to another.
-  if (!socket.was_sent_away() && !socket.may_be_left() && risk::has_waiting_copy(*context.rules(), key))
-    context.inputs.strategies->release(key, state.session, closed_copy_lasts);
+  if (!socket.was_sent_away() && !socket.may_be_left())
+    release_for_successor(context, key, state.session);
 }
 
 } // namespace cafnode::gateway

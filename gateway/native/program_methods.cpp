@@ -19,7 +19,7 @@ using std::chrono::milliseconds;
 constexpr base::token_bucket_config save_rate{10, 2}; // of one key at one node; saves share the log with orders
 constexpr std::int64_t timeout_usual_ms = 5'000;
 constexpr std::int64_t timeout_max_ms = 60'000;
-constexpr std::size_t how_bytes_max = 120;
+constexpr std::size_t how_bytes_max = 240;
 
 std::uint64_t lease_of(const native_call& call) {
   if (call.state->copy)
@@ -101,9 +101,8 @@ void offer(native_call& call) {
 }
 
 void note_exit(native_call& call) {
-  call.in.require({"copy", "how", "version"});
+  call.in.require({"copy", "how"});
   exit_report report{.copy = call.in.text("copy", text_kind::word).value_or(""),
-                     .next_version = call.in.text("version", text_kind::word).value_or(""),
                      .was_asked = call.in.flag("asked").value_or(false),
                      .has_succeeded = call.in.flag("success").value_or(false),
                      .is_last = call.in.flag("last").value_or(false)};

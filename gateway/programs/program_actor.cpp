@@ -37,7 +37,7 @@ void program_actor::look() {
   if (own->is_stopping)
     return;
   if (std::exchange(copy_, own->copy) != own->copy) {
-    in_line_at_.reset();
+    in_line_by_ = now().steady + starts_within;
     recorded_at_ = now().steady;
   }
   follow_rules(*own);
@@ -49,8 +49,10 @@ void program_actor::follow_rules(const program_offer& offer) {
   const auto* line = risk::entry_of(rules->lines(), key_);
   const auto* lease = risk::lease_of_copy(*rules, key_, offer.copy);
   const auto at = now().steady;
-  if (lease != nullptr || (in_line_at_ && !strategies.is_current()))
-    in_line_at_ = at;
+  if (lease != nullptr)
+    in_line_by_ = at + stalled_after;
+  else if (!strategies.is_current())
+    in_line_by_ = std::max(in_line_by_, at + stalled_after);
   if (line == nullptr || !strategies.is_current())
     return;
   const auto is_recorded = [&offer](const risk::program_host& host) {
@@ -61,9 +63,9 @@ void program_actor::follow_rules(const program_offer& offer) {
     registry_->record_offer(key_);
   }
   if (lease != nullptr && lease->number == line->lease && !line->why_recalled.empty())
-    registry_->stop_copy(key_, stop_grace);
-  else if (in_line_at_ && at - *in_line_at_ >= stalled_after)
-    stop(process::make_reason(process::reason_code::stuck, "the program has lost its lease, and does not renew it"));
+    registry_->stop_copy(key_, stop_grace, line->why_recalled);
+  else if (at >= in_line_by_)
+    stop(process::make_reason(process::reason_code::stuck, "the program neither holds its key nor waits for it"));
 }
 
 void program_actor::note_exit(const exit_report& report) {

@@ -13,6 +13,7 @@ public:
   static constexpr std::chrono::seconds stop_grace{5};
   /// A copy that has lost its place in line, and does not wait again for so long, hangs.
   static constexpr std::chrono::seconds stalled_after{5};
+  static constexpr std::chrono::seconds starts_within{120};
 
   program_actor(caf::actor_config& config, std::string label, std::string key,
                 std::shared_ptr<program_registry> registry)
@@ -33,10 +34,10 @@ private:
 
   std::string key_;
   std::shared_ptr<program_registry> registry_;
-  std::string copy_;                           // that it stands for; empty while that of its predecessor ends
-  std::optional<caf::error> stopping_;         // why it was asked to stop
-  std::optional<base::time_point> in_line_at_; // when the copy was last seen to hold the key, or to wait for it
-  base::time_point recorded_at_{};             // when the log was last told of the copy
+  std::string copy_;                   // that it stands for; empty while that of its predecessor ends
+  std::optional<caf::error> stopping_; // why it was asked to stop
+  base::time_point in_line_by_{};      // the copy hangs unless it holds the key by then, or waits for it
+  base::time_point recorded_at_{};     // when the log was last told of the copy
   process::timer timer_;
 };
 

@@ -20,11 +20,14 @@ constexpr supervision::circuit_config program_circuit{{5s, 30s, 50}, 10s};
 constexpr auto record_patience = 30s;
 constexpr std::size_t copy_name_bytes = 6;
 
-void notify(const program_offer& offer, std::string_view method, std::optional<std::int64_t> grace_ms = {}) {
+void notify(const program_offer& offer, std::string_view method, std::optional<std::int64_t> grace_ms = {},
+            std::string_view why_recalled = {}) {
   auto out = begin_notification(method);
   out.open_object().field("copy", offer.copy);
   if (grace_ms)
     out.field("grace_ms", *grace_ms);
+  if (!why_recalled.empty())
+    out.field("why", why_recalled);
   if (const auto runner = offer.runner.lock())
     runner->send(std::move(out.close_object().close_object()).take());
 }
@@ -74,8 +77,14 @@ supervision::child_factory program_registry::factory_of(const std::string& key) 
 
 bool program_registry::offer(const std::string& key, const std::shared_ptr<client_socket>& runner, std::string version,
                              std::string running) {
-  if (const auto* known = find(key)) {
+  if (auto* known = find(key)) {
     const auto other = known->runner.lock();
+    if (other == runner) {
+      known->version = std::move(version);
+      if (!known->copy.empty())
+        record_offer(key);
+      return true;
+    }
     if (other && other->is_open())
       return false;
   }
@@ -114,7 +123,6 @@ bool program_registry::note_exit(const std::string& key, const client_socket& ru
                                     .intensity = flags.intensity,
                                     .period_ms = flags.period.count()});
   offer->is_stopping = false;
-  offer->version = report.next_version;
   if (report.is_last)
     withdraw(key, runner);
   else if (offer->actor != nullptr)
@@ -134,12 +142,13 @@ void program_registry::start_copy(const std::string& key) {
   notify(offer, "program_start");
 }
 
-void program_registry::stop_copy(const std::string& key, std::chrono::milliseconds grace) {
+void program_registry::stop_copy(const std::string& key, std::chrono::milliseconds grace,
+                                 std::string_view why_recalled) {
   auto& offer = offers_.at(key);
   if (offer.copy.empty())
     return;
   offer.is_stopping = true;
-  notify(offer, "program_stop", grace.count());
+  notify(offer, "program_stop", grace.count(), why_recalled);
 }
 
 void program_registry::record_offer(const std::string& key) {

@@ -19,8 +19,7 @@ class program_actor;
 struct exit_report {
   std::string copy;
   risk::program_exit exit{};
-  std::string next_version{}; // the files may have changed since the offer
-  bool was_asked = false;     // to stop, by this node or by the runner's own user
+  bool was_asked = false; // to stop, by this node or by the runner's own user
   bool has_succeeded = false;
   bool is_last = false; // the runner is about to end
 };
@@ -48,7 +47,7 @@ public:
                                                             supervision::supervisor_plan plan);
 
   /// `running` is the copy that has outlived the runner's last socket; empty: there is none. False: another runner
-  /// offers this program.
+  /// offers this program. A runner that offers it again only tells the version of its copy.
   [[nodiscard]] bool offer(const std::string& key, const std::shared_ptr<client_socket>& runner, std::string version,
                            std::string running);
   /// The runner has gone. Its copy may go on through another node.
@@ -60,7 +59,7 @@ public:
   [[nodiscard]] program_offer* find(const std::string& key);
   void start_copy(const std::string& key);
   /// The runner asks the copy to end, and kills it after `grace`.
-  void stop_copy(const std::string& key, std::chrono::milliseconds grace);
+  void stop_copy(const std::string& key, std::chrono::milliseconds grace, std::string_view why_recalled = {});
   /// Has the log know of the copy that runs.
   void record_offer(const std::string& key);
 

@@ -136,6 +136,16 @@ async def a_flatten_waits_for_a_successor(binaries):
         expect(time.monotonic() - ended > 2, "the flatten has not waited")
 
 
+async def a_restarted_copy_need_not_wait_for_the_old_lease(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        secret = nodes.key("bot", "--exclusive")
+        crashed = await Socket.open(nodes.url(), "bot", secret, lease_ms=30_000)
+        await granted(crashed)
+        crashed.wire.transport.abort()
+        await eventually("the node has noticed", lambda: not nodes.ctl("gateway")["sockets"])
+        await asyncio.wait_for(granted(await Socket.open(nodes.url(), "bot", secret)), 4)
+
+
 async def a_copy_on_each_side_of_a_partition(binaries):
     with nodes_behind_shim(binaries) as (nodes, shim):
         home = await eventually("the pool has a home", lambda: home_of(nodes))
@@ -165,4 +175,5 @@ if __name__ == "__main__":
     check_async("exclusive_keys", [
         an_old_copy_is_fenced, an_old_copy_is_fenced_alone, an_old_copy_is_fenced_at_the_home,
         the_client_waits_and_hands_over, a_saved_value_is_bounded_and_lasts, a_saved_value_lasts_alone,
-        a_flatten_waits_for_a_successor, a_copy_on_each_side_of_a_partition])
+        a_flatten_waits_for_a_successor, a_restarted_copy_need_not_wait_for_the_old_lease,
+        a_copy_on_each_side_of_a_partition])

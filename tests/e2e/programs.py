@@ -97,10 +97,10 @@ async def the_program_follows_the_home(binaries, frozen_seconds=0):
         await eventually("the thawed copy waits", lambda: home in hosts.in_state("waiting", other))
         expect(AMOUNTS[home] not in [order["amount"] for order in nodes.book()], "the thawed copy has quoted")
         holder, = hosts.in_state("holding", other)
-        quotes = {order["order_id"] for order in nodes.book()}
         nodes.ctl(f"node drain {holder}", other)
         await eventually("a drain moves the program", lambda: hosts.in_state("holding", other) not in ([], [holder]))
-        expect(quotes and not hosts.shown(other)["failure"], "a move has counted as a failure")
+        await eventually("the reason is told", lambda: "drained" in nodes.ask(other, "program", "logs", "maker")[1])
+        expect(not hosts.shown(other)["failure"], "a move has counted as a failure")
 
 
 async def a_copy_thaws_after_a_minute(binaries):
@@ -128,6 +128,7 @@ async def a_deploy_leaves_the_quotes_and_a_kill_replaces_them(binaries):
 
 async def the_program_outlives_its_node(binaries):
     with trading_nodes(binaries) as nodes, Hosts(nodes) as hosts:
+        hosts.secret.write_bytes(b"\xef\xbb\xbf" + hosts.secret.read_bytes().strip() + b"\r\n")
         hosts.serve(TOKYO)
         await eventually("it quotes", hosts.quoter)
         members = family(hosts.runners[TOKYO].pid)
@@ -146,8 +147,9 @@ async def one_budget_halts_a_program_that_crashes_everywhere(binaries):
     with trading_nodes(binaries) as nodes, Hosts(nodes) as hosts:
         broken = nodes.plan.folder / "broken"
         script = f'if [ -e {broken} ]; then echo "no model, $(cat "$CAF_SECRET_FILE")"; exit 3; fi; exec "$@"'
+        (model := nodes.plan.folder / "model").touch()
         for name in ALL:
-            hosts.serve(name, "sh", "-c", script, "-", *MAKER)
+            hosts.serve(name, "sh", "-c", script, model, *MAKER)
         await eventually("all run", lambda: len(hosts.in_state("waiting")) == 2 and hosts.in_state("holding"))
         nodes.ctl("config set --cluster supervisors.programs/maker.intensity=4")
         broken.touch()
@@ -161,6 +163,12 @@ async def one_budget_halts_a_program_that_crashes_everywhere(binaries):
             code, said = nodes.ask(name, "status")
             expect(code != 0 and "maker" in said, f"the status of {name} is {code}: {said}")
         broken.unlink()
+        versions = {host["version"] for host in hosts.shown()["hosts"]}
+        model.write_text("mended")
+        for name in ALL:
+            nodes.ctl("sup restart programs/maker", name)
+        await eventually("the new version shows", lambda: not versions & {
+            host["version"] for host in hosts.shown()["hosts"]})
         await eventually("a copy holds the key", lambda: hosts.in_state("holding"), 60)
         expect("halted" in nodes.ask(TOKYO, "key", "ls")[1] and not nodes.book(), "a restart has lifted the halt")
         nodes.ctl("resume --key maker")
@@ -193,7 +201,7 @@ async def a_runner_speaks_the_described_api(binaries):
         first = (await runner.notice("program_start"))["copy"]
         nodes.ctl("sup kill programs/bot/process")
         expect((await runner.notice("program_stop"))["copy"] == first, "another copy is to stop")
-        await runner.call("program.exited", copy=first, how="SIGKILL", version="1")
+        await runner.call("program.exited", copy=first, how="SIGKILL")
         expect((await runner.notice("program_start"))["copy"] != first, "two copies have one name")
 
 
@@ -216,6 +224,8 @@ def follow_guide(binaries):
         reader.follow("cafctl order ls --key maker | grep -cw open", ["1"])
         expect(maker.stop() == 0, f"Ctrl-C has not ended it well: {maker.output()}")
         wait_for("its bid is cancelled", lambda: "@maker" not in trial.cafctl("order", "ls", "--key", "maker"))
+        trial.cafctl("key", "revoke", "maker")
+        trial.run(["bash", "-c", f"exec {offer}"]).says("holder number")
 
 
 async def the_guide_is_followed(binaries):

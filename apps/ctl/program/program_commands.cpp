@@ -24,6 +24,8 @@ constexpr const char* programs_route = "/api/v1/programs";
 /// Empty: this user reaches no node's control API, which a strategy's user need not.
 std::string gateway_of(const node_wish& node, std::chrono::milliseconds timeout) {
   auto where = find(node, {timeout});
+  if (where)
+    where.value().relay = node.node;
   const auto said = where ? client{std::move(where).value(), timeout}.get("/api/v1/gateway") : answer{value{}};
   if (!said)
     return {};
@@ -61,7 +63,8 @@ std::string programs_text(received<api::programs> listed, const look& how) {
           tinted(fmt::format("the hosts have {} versions of {}", versions.size(), program.name()), tint::warn, how) +
           "\n";
     if (is_given(program.failure()))
-      notes += tinted("halted: " + text_of(program.failure()), tint::bad, how) + "\n";
+      notes += tinted("halted: " + text_of(program.failure()), tint::bad, how) +
+               fmt::format("\n`cafctl resume --key {}` lets it trade again\n", program.name());
   }
   return rows.text(how) + notes;
 }
@@ -95,8 +98,12 @@ exit_code serve_program(const options& chosen, const node_wish& node, const serv
   if (std::getenv("CAF_SECRET_FILE") == nullptr && std::getenv("CAF_SECRET") == nullptr)
     return fail(chosen, {exit_code::usage, "usage", "--secret-file is missing",
                          fmt::format("`cafctl key create {} --exclusive --secret-file FILE` makes it", wanted.key)});
-  const bool needs_gateway = wanted.gateway.empty() && std::getenv("CAF_GATEWAY") == nullptr;
-  if (const auto gateway = needs_gateway ? gateway_of(node, chosen.timeout) : wanted.gateway; !gateway.empty())
+  const bool needs_gateway = wanted.gateway.empty() && (std::getenv("CAF_GATEWAY") == nullptr || !node.node.empty());
+  const auto gateway = needs_gateway ? gateway_of(node, chosen.timeout) : wanted.gateway;
+  if (needs_gateway && gateway.empty() && !node.node.empty())
+    return fail(chosen, {exit_code::unreachable, "unreachable", fmt::format("{} does not tell its gateway", node.node),
+                         "`cafctl node ls` shows the nodes, and --gateway takes an address"});
+  if (!gateway.empty())
     set("CAF_GATEWAY", gateway);
   const auto failure = run_program(wanted.command);
   if (!failure)

@@ -100,6 +100,7 @@ private:
     guarded_process process;
     output_tail output{process.output};
     bool was_asked = false;
+    std::string why_recalled{};
   };
 
   [[nodiscard]] bool is_over() const noexcept { return is_leaving_ && !copy_; }
@@ -117,19 +118,17 @@ private:
     const auto login = co_await strategy::log_in(*link, login_, true);
     if (!login)
       co_return note_refusal(login.fault());
-    json::object offer;
-    offer["version"] = version_;
-    if (copy_ || exit_)
-      offer["copy"] = copy_ ? json::value(copy_->name) : exit_->at("copy");
-    const auto offered = co_await ask(*link, "program.offer", offer);
+    const auto offered = co_await offer(*link);
     if (!offered)
       co_return note_refusal(offered.fault());
     was_offered_ = true;
     say("it is offered at " + login.value().node);
     while (link->is_open() && (exit_ || !is_over())) {
-      co_await changed_.within(250ms, [this] { return exit_ || is_over(); });
+      co_await changed_.within(250ms, [this] { return exit_ || is_over() || version_ != offered_version_; });
       if (exit_)
         co_await report_exit(*link);
+      else if (version_ != offered_version_)
+        static_cast<void>(co_await offer(*link));
     }
     if (!is_over())
       say(fmt::format("{} has gone ({}){}", login.value().node, link->close_reason(),
@@ -142,6 +141,14 @@ private:
     auto limit = strategy::time_limit::patient(strategy::login_wait);
     strategy::connection::request request{link, method, params};
     co_return co_await request.response(limit);
+  }
+
+  task<strategy::outcome<json::value>> offer(strategy::connection& link) {
+    json::object params;
+    params["version"] = offered_version_ = version_;
+    if (copy_ || exit_)
+      params["copy"] = copy_ ? json::value(copy_->name) : exit_->at("copy");
+    co_return co_await ask(link, "program.offer", params);
   }
 
   task<void> report_exit(strategy::connection& link) {
@@ -162,10 +169,13 @@ private:
       say(fmt::format("waiting for the node at {}: {}", node_.url(), why.text));
       return false;
     }
-    failure_ = {.text = why.text,
-                .hint = has_rival ? "a node takes one runner of a program: name another with --gateway"
-                                  : "a program needs a key that was made with --exclusive, and its secret",
-                .is_refused = true};
+    failure_ = {.text = why.text, .is_refused = true};
+    if (has_rival)
+      failure_->hint = "a node takes one runner of a program: name another with --gateway";
+    else if (why.kind == strategy::error_kind::login_failed)
+      failure_->hint = fmt::format("`cafctl key ls` must list {}, and the secret must be that key's", login_.key);
+    else
+      failure_->hint = "`cafctl key create NAME --exclusive` makes a key for a program";
     leave();
     return false;
   }
@@ -173,11 +183,16 @@ private:
   void on_notice(std::string_view method, const json::value& params) {
     if (method == "program_start" && !copy_ && !is_leaving_)
       start(strategy::read_field<std::string>(params, "copy"));
-    if (method == "program_stop" && copy_ && copy_->name == strategy::read_field<std::string>(params, "copy"))
-      stop(std::chrono::milliseconds{strategy::read_field<std::int64_t>(params, "grace_ms")});
+    if (method != "program_stop" || !copy_ || copy_->name != strategy::read_field<std::string>(params, "copy"))
+      return;
+    if (const auto why = strategy::read_field<std::optional<std::string>>(params, "why"))
+      say("the key moves, since " + (copy_->why_recalled = *why));
+    stop(std::chrono::milliseconds{strategy::read_field<std::int64_t>(params, "grace_ms")});
   }
 
   void start(const std::string& name) {
+    version_ = version_of(command_);
+    changed_.notify_all();
     // Python would keep its last lines in a buffer when it is killed.
     copy_.emplace(name, start_guarded(command_, {"CAF_COPY=" + name, "PYTHONUNBUFFERED=1"}));
     say("a copy has started");
@@ -215,9 +230,9 @@ private:
     if (!copy_ || ::waitpid(copy_->process.guard, &status, WNOHANG) <= 0)
       return;
     const auto output = copy_->output.last_lines(base::trim_blanks(login_.secret));
-    version_ = version_of(command_);
-    exit_ = {{"copy", copy_->name},       {"how", exit_text(status)}, {"output", output},
-             {"asked", copy_->was_asked}, {"success", status == 0},   {"version", version_}};
+    const auto how = exit_text(status) + (copy_->why_recalled.empty() ? "" : ", since " + copy_->why_recalled);
+    exit_ = {
+        {"copy", copy_->name}, {"how", how}, {"output", output}, {"asked", copy_->was_asked}, {"success", status == 0}};
     say("its copy has ended with " + exit_text(status));
     copy_.reset();
     changed_.notify_all();
@@ -229,6 +244,7 @@ private:
   strategy::node_address node_;
   strategy::tls_context tls_;
   std::string version_ = version_of(command_);
+  std::string offered_version_;
   boost::asio::signal_set signals_{loop_, SIGINT, SIGTERM, SIGCHLD};
   boost::asio::steady_timer kill_timer_{loop_};
   strategy::wakeup changed_;
@@ -246,7 +262,7 @@ private:
 std::optional<runner_failure> run_program(const std::vector<std::string>& command) {
   if (!can_run(command.front()))
     return runner_failure{.text = fmt::format("there is no program {} that this user may run", command.front()),
-                          .hint = "give the command after `--`, as in: -- python3 maker.py"};
+                          .hint = "name a script's interpreter, as in: cafctl program serve KEY -- python3 maker.py"};
   auto login = strategy::options_from_environment();
   if (!login || login.value().nodes.empty())
     return runner_failure{.text = login ? "CAF_GATEWAY names no node" : login.fault().text};

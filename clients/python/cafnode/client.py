@@ -103,7 +103,7 @@ class Client:
     def from_environment(cls, **options: Any) -> "Client":
         """From CAF_GATEWAY (addresses), CAF_KEY, CAF_SECRET_FILE or CAF_SECRET, and CAF_GATEWAY_CA if it is set."""
         path, key = os.environ.get("CAF_SECRET_FILE"), os.environ.get("CAF_KEY")
-        secret = pathlib.Path(path).read_text(encoding="utf-8") if path else os.environ.get("CAF_SECRET")
+        secret = pathlib.Path(path).read_text(encoding="utf-8-sig") if path else os.environ.get("CAF_SECRET")
         if not key or not secret:
             raise ValueError("set CAF_KEY, and CAF_SECRET_FILE or CAF_SECRET; `cafctl key create` makes a key")
         options.setdefault("ca_file", os.environ.get("CAF_GATEWAY_CA"))

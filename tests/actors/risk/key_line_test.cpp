@@ -15,7 +15,9 @@ struct two_hosts {
   std::map<std::string, host_standing> standings;
 
   two_hosts() {
-    accept(rules, command::create_key{{.name = "sole", .secret = base::secret{"hush"}, .is_exclusive = true}});
+    accept(rules,
+           command::create_key{
+               {.name = "sole", .secret = base::secret{"hush"}, .flatten_slippage = dec("1"), .is_exclusive = true}});
     start("a");
     pass(0s);
     start("b");
@@ -95,6 +97,37 @@ TEST_CASE_FIXTURE(two_hosts, "one budget counts the failures of all hosts within
     start(node);
   }
   CHECK(rules.halts().at("key:sole").reason.contains("3 times"));
+  CHECK_FALSE(rules.flattens().at("key:sole").lifts_halt);
+}
+
+TEST_CASE_FIXTURE(two_hosts, "a lifted halt of another cause does not refill the budget") {
+  crash("a");
+  accept(rules, command::halt{"key:sole", {}});
+  accept(rules, command::resume{"key:sole"});
+  CHECK(line().failures_ms.size() == 1);
+}
+
+TEST_CASE_FIXTURE(two_hosts, "a home whose copy keeps failing waits longer for each turn") {
+  standings["a"].is_home = true;
+  crash("a");
+  start("a");
+  pass(0s);
+  REQUIRE(holder() == "a");
+  crash("a", 100'000);
+  start("a");
+  pass(0s);
+  CHECK(holder() == "b");
+  pass(0s);
+  pass(8 * key_planner::recall_after - 1ms);
+  CHECK(line().why_recalled == "");
+  pass(1ms);
+  CHECK(line().why_recalled != "");
+}
+
+TEST_CASE_FIXTURE(two_hosts, "the holders after a state from the past have higher numbers than any before it") {
+  const auto before = rules.last_lease();
+  accept(rules, command::halt{"all", {.at_ms = 1'800'000'000'000, .past_mark = 1}});
+  CHECK(rules.last_lease() > before + 1'000'000'000);
 }
 
 TEST_CASE_FIXTURE(two_hosts, "a spare that keeps crashing halts no holder that works") {

@@ -241,6 +241,10 @@ private:
     if (call == "set_leverage")
       co_return reply_of(
           co_await set_leverage(node, in.text("instrument"), *in.given<number>("leverage"), in.text("pool")));
+    if (call == "save")
+      co_return reply_of(co_await save(node, in.text("state")));
+    if (call == "load")
+      co_return reply_of(co_await load(node));
     if (call == "stats")
       co_return reply_of(co_await get_stats(node, in.text("instrument"), in.text("exchange")));
     if (call == "candles")
