@@ -309,12 +309,12 @@ void order_router::change(job& one, const std::string& name) {
 }
 
 /// A successor relies on the protective stops that it finds. Only the log knows who holds the key, so no node that may
-/// be behind cancels one by itself.
+/// be behind cancels one by itself. The same goes for an order that was found at the exchange, whose holder is unknown.
 bool order_router::cancel_stop_in_log(job& one, const std::string& name) {
   const auto holder = std::get<session::cancel_order>(one.wanted.wish).holder;
   const auto& ledger = at_.picture.state.ledger(one.connection)->book();
   const auto* order = holder != 0 ? row_of(ledger.live(), ledger.number_of(name)) : nullptr;
-  if (order == nullptr || !order->asked.is_protective || !order->is_wanted ||
+  if (order == nullptr || (!order->asked.is_protective && order->origin.holder != 0) || !order->is_wanted ||
       CAFNODE_MUTANT(stop_cancelled_beside_log)) {
     one.intent = ledger.number_of(name);
     return false;
