@@ -28,7 +28,7 @@ std::string why_better(std::string_view node, const host_standing& host, const h
     return "its node is drained";
   if (host.is_home && !holder.is_home)
     return fmt::format("{} has the home of its pool", node);
-  return is_clearly_nearer(host, holder) ? fmt::format("{} is nearer to the exchange", node) : "";
+  return !holder.is_home && is_clearly_nearer(host, holder) ? fmt::format("{} is nearer to the exchange", node) : "";
 }
 
 /// A host whose copy keeps failing as the holder would otherwise take the quotes off the book again and again.
@@ -149,7 +149,9 @@ bool has_request_under_way(const orders::ledger& ledger, std::string_view key, s
       return true;
     // An exchange that has acknowledged a request may carry it out after its deadline, and the stream then tells.
     const bool is_only_acknowledged = !attempt.is_over() && attempt.is_known() && attempt.report.updated_ms == 0;
-    if (is_only_acknowledged || attempt.standing == orders::standing::asked ||
+    // An order that may never have arrived is sent again if it has not.
+    const bool may_be_repeated = order->is_wanted && !attempt.is_over() && !attempt.is_known();
+    if (is_only_acknowledged || may_be_repeated || attempt.standing == orders::standing::asked ||
         (attempt.standing == orders::standing::open && attempt.edit && !attempt.has_unknown_edit()))
       return true;
     return !attempt.is_over() && ((!attempt.is_known() && may_arrive(attempt.valid_until_ms)) ||

@@ -23,7 +23,8 @@ enum class scene : std::uint8_t { host_lost, copy_cut_off, copy_hangs, copy_kill
 constexpr const char* shared_key = "maker";
 constexpr auto strategy_lease_time = 5s;
 constexpr auto request_every = 300ms;
-constexpr auto successor_within = 3s;
+constexpr auto successor_within = 2500ms; // and the round trips below
+constexpr int successor_round_trips = 3;
 constexpr auto order_within = 5s; // it also waits for the rate that is left to its node
 // Each request has a price of its own, by which the exchange's log shows whose it was.
 constexpr std::int64_t first_prices_from = 50'000;
@@ -275,16 +276,16 @@ private:
         blame("succession_slow", "the second copy has never got the key");
       return;
     }
-    check_exchange();
-    check_log();
-  }
-
-  void check_exchange() {
     const auto story = read_audit(world_.exchange().audit());
     auto second_us = std::numeric_limits<std::int64_t>::max();
     for (const auto& order : story.orders | std::views::values)
       if (order.price == base::numeric::whole(second_price))
         second_us = std::min(second_us, order.placed_us);
+    check_exchange(story, second_us);
+    check_log(story, second_us);
+  }
+
+  void check_exchange(const exchange_story& story, std::int64_t second_us) {
     for (const auto& order : story.orders | std::views::values)
       for (const auto& step : order.steps) {
         // The nodes place an order again that the second copy has taken over.
@@ -297,14 +298,22 @@ private:
                             step.price.to_string(), (step.at_us - second_us) / 1000));
       }
     const bool has_bound = is_calm() && scene_ != scene::copy_hangs && !is_engine_slow_;
-    if (has_bound && (passed_us_ - struck_us_ > successor_within / 1us || second_us - struck_us_ > order_within / 1us))
+    const auto key_within =
+        successor_within + successor_round_trips * 2 * way_between(plan_.world.cluster->apart, 0, 2);
+    if (has_bound && (passed_us_ - struck_us_ > key_within / 1us || second_us - struck_us_ > order_within / 1us))
       blame("succession_slow", fmt::format("the second copy had the key {} ms after the loss, and an order after {} ms",
                                            (passed_us_ - struck_us_) / 1000, (second_us - struck_us_) / 1000));
   }
 
-  void check_log() {
+  void check_log(const exchange_story& story, std::int64_t second_us) {
+    // A node without a master cancels the quote of a lease that has run out, and the log never learns why.
+    const auto has_ended_before = [&](const orders::intent& order) {
+      const auto seen = story.orders.find(order.latest().report.order_id);
+      return !order.asked.is_protective && seen != story.orders.end() && !seen->second.lives() &&
+             seen->second.over_us < second_us;
+    };
     for (const auto* id : {"stop", "anchor", "quote"})
-      if (is_cancelled_by_user(id))
+      if (is_cancelled_by_user(id) && !has_ended_before(*logged(id)))
         blame("old_holder_acted", fmt::format("the first copy has cancelled the order {}", id));
     if (const auto order = logged("stop"); order && order->trigger_price != base::numeric::whole(stop_trigger))
       blame("old_holder_acted", "the first copy has moved the stop");
