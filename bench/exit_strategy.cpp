@@ -1,6 +1,7 @@
 #include "bench/exit_strategy.hpp"
 
 #include "bench/contest.hpp"
+#include "bench/venue_cluster.hpp"
 #include "chaos/judge/exchange_story.hpp"
 
 #include <boost/asio/co_spawn.hpp>

@@ -1,10 +1,6 @@
 #include "bench/simulator.hpp"
 
-#include "chaos/stage/json_caller.hpp"
 #include "runtime/net/http_client.hpp"
-
-#include <boost/json/parse.hpp>
-#include <fmt/format.h>
 
 #include <cstdlib>
 #include <fcntl.h>
@@ -106,17 +102,6 @@ std::string simulator::get(const std::string& target) const {
 
 std::string simulator::post(const std::string& target, const std::string& json) const {
   return fetch("POST", target, json);
-}
-
-std::string whole_audit_of(const simulator& exchange) {
-  std::string text;
-  for (std::int64_t next = 0, end = 1; next < end;) {
-    const auto page = boost::json::parse(exchange.get(fmt::format("/audit?after={}", next)));
-    text += chaos::text_in(page, "text");
-    next = chaos::number_in(page, "next");
-    end = chaos::number_in(page, "end");
-  }
-  return text;
 }
 
 } // namespace cafnode::bench

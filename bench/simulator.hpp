@@ -38,6 +38,4 @@ private:
   std::string ca_file_;
 };
 
-[[nodiscard]] std::string whole_audit_of(const simulator& exchange);
-
 } // namespace cafnode::bench

@@ -27,6 +27,17 @@ std::map<conf::venue, simulator> start_exchanges() {
 
 } // namespace
 
+std::string whole_audit_of(const simulator& exchange) {
+  std::string text;
+  for (std::int64_t next = 0, end = 1; next < end;) {
+    const auto page = boost::json::parse(exchange.get(fmt::format("/audit?after={}", next)));
+    text += chaos::text_in(page, "text");
+    next = chaos::number_in(page, "next");
+    end = chaos::number_in(page, "end");
+  }
+  return text;
+}
+
 figures worst_medians(const venue_samples& samples) {
   figures worst;
   for (const auto& [name, by_venue] : samples) {

@@ -20,6 +20,8 @@ inline constexpr auto measured_markets = std::to_array<measured_market>({{conf::
                                                                          {conf::venue::okx, "BTC-USDT-SWAP", "0.2"},
                                                                          {conf::venue::binance, "BTCUSDT", "0.004"}});
 
+[[nodiscard]] std::string whole_audit_of(const simulator& exchange);
+
 /// By the name of the figure, and the venue.
 using venue_samples = std::map<std::string, std::map<conf::venue, std::vector<double>>>;
 

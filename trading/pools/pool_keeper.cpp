@@ -48,6 +48,13 @@ bool stops_trading(const observe::event& one) {
          (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
 }
 
+bool awaits_successor(const risk::rule_book& rules) {
+  return std::ranges::any_of(rules.lines(), [&rules](const auto& line) {
+    const auto is_of_key = [&line](const auto& lease) { return lease.second.key == line.first; };
+    return line.second.holder == 0 && std::ranges::any_of(rules.leases(), is_of_key);
+  });
+}
+
 } // namespace
 
 struct pool_keeper::parts {
@@ -306,6 +313,8 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   const bool has_lease = at.has_lease();
   at.needs_review |= std::exchange(had_lease_, has_lease) != has_lease || !news.has_only_orders;
   may_decide_ |= entry.number == 0 && is_own;
+  if (awaits_successor(at.tables().rules)) // any entry may be the last one that the key waits for
+    at.needs_review = may_decide_ = true;
   if (entry.number == 0 || (news.is_taken && std::ranges::any_of(entry.commands, is_about_rotation)))
     for_controller_.push_back(entry);
   if (std::ranges::any_of(entry.commands, changes_pools)) {

@@ -20,10 +20,9 @@ risk::host_standing standing_of(const pool_tables& tables, const lookout& seen, 
   const auto* pool = pools.empty() ? nullptr : tables.spec_named(pools.front());
   if (pool == nullptr)
     return {};
-  if (is_direct(*pool))
-    return {.is_home = tables.home_node_of(pool->name) == name};
   const auto* reach = node->reach_of(pool->exchange);
-  return {.round_trip_us = reach != nullptr ? std::optional{reach->round_trip_us} : std::nullopt};
+  return {.is_home = is_direct(*pool) && tables.home_node_of(pool->name) == name,
+          .round_trip_us = reach != nullptr ? std::optional{reach->round_trip_us} : std::nullopt};
 }
 
 } // namespace
