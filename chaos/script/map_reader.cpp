@@ -73,6 +73,14 @@ void map_reader::read(std::string_view key, std::string& into) const {
     into = std::move(*given);
 }
 
+void map_reader::read_target(std::string_view key, std::string& into) const {
+  auto given = text(key);
+  if (given && given->find_first_not_of(" \t") == std::string::npos)
+    blame(key, fault_code::bad_value, fmt::format("{} is empty", key), "name what is meant, or write 'all'");
+  else if (given)
+    into = std::move(*given);
+}
+
 void map_reader::read_name(std::string_view key, std::string& into) const {
   const auto given = text(key);
   if (given && !conf::is_name(conf::normalize_name(*given)))

@@ -43,6 +43,8 @@ public:
   /// [a-z0-9-], 32 letters at most.
   void read_name(std::string_view key, std::string& into) const;
   void read(std::string_view key, std::string& into) const;
+  /// Left out, it means all. So an empty one, as from a template's unset variable, is a fault.
+  void read_target(std::string_view key, std::string& into) const;
   void read(std::string_view key, std::uint64_t& into, std::uint64_t least, std::uint64_t most) const;
   void read(std::string_view key, bool& into) const;
 

@@ -71,7 +71,7 @@ void refuse(const map_reader& in, std::string_view key, std::string_view subject
 
 void read_state(const map_reader& in, script_check& into) {
   const bool is_actor = into.subject == looks_at::actor;
-  in.read(is_actor ? "actor" : "connection", into.name);
+  in.read_target(is_actor ? "actor" : "connection", into.name);
   into.state = is_actor ? "running" : "live";
   in.read_word("is", into.state, is_actor ? actor_words() : phase_words());
   for (const auto key : {"of", "at_least", "at_most", "rises_at_most"})
@@ -79,21 +79,21 @@ void read_state(const map_reader& in, script_check& into) {
 }
 
 void read_node(const map_reader& in, script_check& into) {
-  in.read("node", into.name);
+  in.read_target("node", into.name);
   into.state = "up";
   std::vector<std::string_view> words{cluster::state_words.begin(), cluster::state_words.end()};
   words.insert(words.end(), consensus::role_words.begin(), consensus::role_words.end());
   in.read_word("is", into.state, {words.begin(), words.end()});
   if (is_of_role(into))
     refuse(in, "seen_by", "a role");
-  in.read("seen_by", into.of);
+  in.read_target("seen_by", into.of);
   for (const auto key : {"of", "at_least", "at_most", "rises_at_most"})
     refuse(in, key, "a node");
 }
 
 void read_event(const map_reader& in, script_check& into) {
   in.read_word("event", into.name, event_words());
-  in.read("of", into.of);
+  in.read_target("of", into.of);
   refuse(in, "is", "an event");
   refuse(in, "rises_at_most", "an event");
 }

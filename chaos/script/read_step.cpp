@@ -80,7 +80,7 @@ script_fault read_fault_but_time(const map_reader& in) {
   if (!in.has("type") && in.map().kind == conf::node_kind::map)
     in.blame("", fault_code::missing_key, "a fault needs a type", "caf-chaos faults lists them");
   in.read_word("type", out.what.type, fault_names());
-  in.read("target", out.what.target);
+  in.read_target("target", out.what.target);
   if (const auto* kind = find_fault_kind(out.what.type))
     read_params(in, *kind, out.what);
   return out;
@@ -244,7 +244,7 @@ sweep_steps read_sweep(const document_node& from, const std::string& path, conf:
   const map_reader in{from, path, sink, {"type", "target", "within"}};
   sweep_steps out{{{"kill_actor", {}}, from.at, true}};
   in.read_word("type", out.fault.what.type, {"kill_actor", "crash_actor", "freeze_actor"});
-  in.read("target", out.fault.what.target);
+  in.read_target("target", out.fault.what.target);
   in.read("within", out.within);
   return out;
 }

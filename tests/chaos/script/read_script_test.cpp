@@ -80,6 +80,12 @@ SCENARIO("a target that means nothing is an error, in faults, checks and events"
   CHECK(read(with_step("expect: [{event: link_closed, of: c3, within: 1s}]")).faults.empty());
 }
 
+SCENARIO("an empty target does not mean all") {
+  for (const auto* step : {"fault: {type: cut_link, target: ''}", "fault: {type: kill_actor, target: ' '}",
+                           "expect: [{event: link_closed, of: '', within: 1s}]"})
+    CHECK(read(with_step(step)).faults.contains("is empty"));
+}
+
 SCENARIO("an expectation that could not fail is an error") {
   const auto refused = [](const std::string& expected) {
     return !read(with_step("expect: [" + expected + "]")).faults.empty();
