@@ -220,7 +220,15 @@ exit_code list_connections(const options& chosen) {
 exit_code show_connection(const options& chosen, const std::string& name) {
   const std::string target = "/api/v1/connections/" + percent_encoded(name);
   return show_document(
-      chosen, [&](const client& node) { return node.get(target); }, connection_text);
+      chosen,
+      [&](const client& node) {
+        auto said = node.get(target);
+        if (said || said.fault().word != "elsewhere")
+          return said;
+        const auto get = [&target](const client& owner, const std::string&) { return owner.get(target); };
+        return ask_about_actor(chosen, "sessions/" + name, get).reply;
+      },
+      connection_text);
 }
 
 exit_code close_connection(const options& chosen, const std::string& name) {

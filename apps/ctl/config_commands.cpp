@@ -145,7 +145,9 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
     const auto note = egress_note_since(chosen, false, own_version);
     put(note.empty() ? egress_note_since(chosen, true, done.body().version().get() - 1) : note);
   } else {
-    put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", done.body().version().get() - 1));
+    // With the index, the undo is refused once it would take a later change with it.
+    const auto version = done.body().version().get();
+    put(fmt::format("to undo it: cafctl config rollback {} --cluster --index {}\n", version - 1, version));
   }
   return exit_code::ok;
 }

@@ -118,6 +118,10 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
     expect("supervisors.cluster.intensity would change too" in said, said)
 
     nodes.config("rollback", 0)
+    undo = nodes.config("set", "log.level=warn").rpartition("cafctl ")[2].split()
+    nodes.config("set", "restart.intensity=8")
+    expect(nodes.ask(TOKYO, *undo)[0] != 0, f"{undo} has taken a later change with it")
+    nodes.config("rollback", 0)
     expect(in_force(nodes, "restarts_allowed") == before and "drain_timeout: 9s" in nodes.runs(TOKYO), "not undone")
 
     file = nodes.folder / f"{TOKYO}.yaml"

@@ -90,6 +90,7 @@ def any_node_answers(binaries, _):
             says(one, name, "order show a", "50001")
             says(one, name, "fills", "bought 10", "taker")
             says(one, name, "position ls", "deribit/main")
+            says(one, name, "conn show quotes-1", "live")
             ends_with(one, name, "order reconcile quotes-1", 0)
         ends_with(one, SINGAPORE, "order cancel a", 0)
         ends_with(one, TOKYO, "order cancel late", 5)
