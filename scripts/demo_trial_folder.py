@@ -24,6 +24,7 @@ NODES_MAX = 15
 STATE_MIB = 48  # a node's journals reserve most of it at the start
 LOCK_SECONDS = 25
 NAME_LENGTH_MAX = 32
+SOCKET_PATH_BYTES_MAX = 107
 # Apart from the ports of ordinary nodes, and below those that the kernel gives to outgoing connections.
 PORTS = range(20_000, 32_000)
 PORT_TRIES = 200
@@ -78,11 +79,20 @@ def replace_text(path: pathlib.Path, text: str) -> None:
     draft.replace(path)
 
 
+def can_hold_trial(folder: pathlib.Path) -> bool:
+    """Its size counts, and not its free space, so that every terminal makes the same choice."""
+    about = folder.stat()
+    longest_socket = folder / "caf-node" / f"trial.{'x' * NAME_LENGTH_MAX}.sock"
+    return (about.st_uid == os.geteuid() and not about.st_mode & 0o022
+            and len(os.fsencode(longest_socket)) <= SOCKET_PATH_BYTES_MAX
+            and shutil.disk_usage(folder).total >= 4 * STATE_MIB << 20)
+
+
 def socket_folder() -> pathlib.Path:
     """One in which cafctl looks. A terminal that lacks the variable gets the folder of the user's other terminals."""
     user = os.geteuid()
     for each in (os.environ.get("XDG_RUNTIME_DIR", ""), f"/run/user/{user}"):
-        if os.path.isabs(each) and os.path.isdir(each) and os.stat(each).st_uid == user:
+        if os.path.isabs(each) and os.path.isdir(each) and can_hold_trial(pathlib.Path(each).resolve()):
             return pathlib.Path(each).resolve() / "caf-node"
     return pathlib.Path(f"/tmp/caf-node-{user}")
 

@@ -15,6 +15,7 @@ import time
 from real_processes import PATIENCE_SECONDS, check, expect, failed, wait_for
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "scripts"))
+from demo_trial_folder import can_hold_trial  # noqa: E402
 from demo_trial_monitor import Backoff  # noqa: E402
 
 REGIONS = ("tokyo", "singapore", "frankfurt")
@@ -267,7 +268,17 @@ def other_calls_are_no_trial(binaries, market):
         expect("one cluster" in trial.cafctl("node", "ls", code=2), "cafctl chose between a trial and another node")
 
 
+def an_unfit_runtime_folder_is_passed_over(*_):
+    with tempfile.TemporaryDirectory(prefix="trial-") as name:
+        folder = pathlib.Path(name)
+        (long := folder / ("x" * 80)).mkdir(mode=0o700)
+        expect(can_hold_trial(folder) and not can_hold_trial(long), "the length of a socket's path is misjudged")
+        folder.chmod(0o777)
+        expect(not can_hold_trial(folder), "a folder that is open to all is taken")
+
+
 if __name__ == "__main__":
     check("local_trial", [three_commands_are_a_cluster, a_trial_that_was_killed_starts_empty,
                           a_region_twice_and_a_fourth_node, the_simulator_comes_back, retries_slow_down,
-                          a_closed_terminal_stops_its_node, two_users_have_two_trials, other_calls_are_no_trial])
+                          a_closed_terminal_stops_its_node, two_users_have_two_trials, other_calls_are_no_trial,
+                          an_unfit_runtime_folder_is_passed_over])
