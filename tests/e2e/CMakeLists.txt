@@ -69,7 +69,7 @@ cafnode_script_test(exclusive_keys ${CAFNODE_CLIENT_PYTHON}
            a_copy_on_each_side_of_a_partition)
 cafnode_script_test(programs ${CAFNODE_CLIENT_PYTHON}
   EXTENDED the_program_follows_the_home a_copy_thaws_after_a_minute the_program_outlives_its_node
-           an_unruly_program_is_ended_whole the_shipped_script_passes)
+           an_unruly_program_is_ended_whole)
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop

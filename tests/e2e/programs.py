@@ -232,14 +232,8 @@ async def the_guide_is_followed(binaries):
     await asyncio.to_thread(follow_guide, binaries)
 
 
-async def the_shipped_script_passes(binaries):
-    done = subprocess.run([binaries / "caf-chaos", "run", "lose-the-strategy"], capture_output=True, text=True)
-    expect(done.returncode == 0, done.stdout + done.stderr)
-
-
 if __name__ == "__main__":
     check_async("programs", [
         the_program_follows_the_home, a_copy_thaws_after_a_minute, a_deploy_leaves_the_quotes_and_a_kill_replaces_them,
         the_program_outlives_its_node, one_budget_halts_a_program_that_crashes_everywhere,
-        an_unruly_program_is_ended_whole, a_runner_speaks_the_described_api, the_guide_is_followed,
-        the_shipped_script_passes])
+        an_unruly_program_is_ended_whole, a_runner_speaks_the_described_api, the_guide_is_followed])

@@ -241,6 +241,11 @@ private:
     if (call == "set_leverage")
       co_return reply_of(
           co_await set_leverage(node, in.text("instrument"), *in.given<number>("leverage"), in.text("pool")));
+    co_return co_await on_more(call, in);
+  }
+
+  task<json::object> on_more(const std::string& call, const arguments& in) {
+    auto& node = *client_;
     if (call == "save")
       co_return reply_of(co_await save(node, in.text("state")));
     if (call == "load")

@@ -1659,6 +1659,29 @@ export interface ProfitSample {
   currency: string;
 }
 
+export interface Program {
+  name: string;
+  hosts: ProgramHost[];
+  failure: string | null;
+}
+
+export interface ProgramExit {
+  how: string;
+  at_ms: number;
+  output: string;
+}
+
+export interface ProgramHost {
+  node: string;
+  state: "holding" | "waiting" | "starting" | "restarting" | "gone";
+  version: string;
+  last_exit: ProgramExit | null;
+}
+
+export interface Programs {
+  programs: Program[];
+}
+
 export interface ProtocolFaultCounts {
   not_json?: number;
   wrong_shape?: number;
@@ -1838,6 +1861,9 @@ export interface StrategyKey extends Limited {
   max_leverage?: string;
   flatten_on_lease_end_percent: string | null;
   created_ms: number;
+  exclusive?: boolean;
+  successor_within_ms?: number;
+  saved_ms?: number;
   sessions: StrategySession[];
   open_orders: number;
 }
@@ -1848,6 +1874,7 @@ export interface StrategySession {
   timeout_ms: number;
   node_lost: boolean;
   nodes: string[];
+  waiting?: boolean;
 }
 
 export interface SupervisionCounts {
