@@ -82,11 +82,12 @@ def script_checks_fail(world: World) -> list[Map]:
     holding = [check for _, checks in cases(world) for check in checks]
     gate = f"{world.connection}/order_gate"
     doubt = {"count": "orders_in_doubt", "at_most": 0}
+    idle = {"count": "orders_open", "at_most": 0}
     forbidden = [{"actor": gate, "is": "waiting"}, {"event": "restart_scheduled", "of": gate}]
     invariants = [*holding, {"count": "actors_away", "rises_at_most": 0}]
     if world.name != "simulation":
         invariants.append({"metric": "caf_node_supervisor_restarts_total", "rises_at_most": 0})
-    calm = [*({**check, "throughout": "1s"} for check in [*holding, doubt]),
+    calm = [*({**check, "throughout": "1s"} for check in [*holding, doubt, idle]),
             *({**check, "never_within": "1s"} for check in forbidden), {"actor": gate, "within": "1s"}]
     world.play(PASSED, invariants=invariants, steps=[{"expect": calm}])
 
@@ -106,7 +107,9 @@ def script_checks_fail(world: World) -> list[Map]:
     journal = world.play(CHECK_FAILED, guard=[doubt], workload={"rate": "4/s"},
                          steps=[{"fault": {"type": "exchange_mute", "for": "20s"}}])
     expect(journal["verdict"] == "aborted" and results(journal, id="guard-1") == {"failed"}, "the guard has held")
-    return [*invariants, doubt, *(check for step in steps for check in step.get("expect", []))]
+    journal = world.play(CHECK_FAILED, workload={"rate": "4/s"}, steps=[{"expect": [{**idle, "throughout": "5s"}]}])
+    expect(results(journal, phase="steps") == {"failed"}, "no order was seen to be open")
+    return [*invariants, doubt, idle, *(check for step in steps for check in step.get("expect", []))]
 
 
 def every_kind_has_a_case(world: World, failed: list[Map]) -> None:

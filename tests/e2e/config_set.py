@@ -53,7 +53,7 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
                                                      "false}}, {name: prices, auth: {method: none}}"))
     book, started = nodes.place_orders(), start_times(nodes)
     expect_offline_check_to_match_tree(nodes)
-    said = nodes.config("set", "restart.intensity=8")
+    said = nodes.config("set", "drain_timeout=7s")
     expect("restart.intensity: 5 -> 8" in said and "interrupts no connection" in said, said)
     expect(in_force(nodes, "restarts_allowed", "/prices") == [8], "a node's own connections do not have it")
     wait_for("the pool's connections have it", lambda: in_force(nodes, "restarts_allowed", "/quotes-") == [8])
@@ -119,7 +119,7 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
 
     nodes.config("rollback", 0)
     undo = nodes.config("set", "log.level=warn").rpartition("cafctl ")[2].split()
-    nodes.config("set", "restart.intensity=8")
+    nodes.config("set", "drain_timeout=7s")
     expect(nodes.ask(TOKYO, *undo)[0] != 0, f"{undo} has taken a later change with it")
     nodes.config("rollback", 0)
     expect(in_force(nodes, "restarts_allowed") == before and "drain_timeout: 9s" in nodes.runs(TOKYO), "not undone")

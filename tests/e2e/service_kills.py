@@ -54,7 +54,7 @@ async def place_until_sure(client: cafnode.Client, price: int) -> None:
 async def kill_each_under_orders(binaries: Path, is_cluster: bool) -> None:
     with trading(binaries, BYBIT, is_cluster) as (rig, market):
         paths = sorted((each for each in services(rig) if not each.startswith(f"{CONNECTIONS}/")), reverse=True)
-        expect(len(paths) == 9, f"the tree has {paths}")
+        expect(len(paths) == 10, f"the tree has {paths}")
         prices = range(FAR, FAR + 2 * len(paths))
         async with cafnode.Client(f"127.0.0.1:{rig.gateways[rig.by]}", "bot", rig.key("bot"), lease=10,
                                   cancel_on_disconnect=True) as client:

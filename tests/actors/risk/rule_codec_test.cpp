@@ -1,3 +1,4 @@
+#include "actors/orders/written.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/risk/rule_fields.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
@@ -83,7 +84,7 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
   CHECK_FALSE(read.positions().find("pool:q", "q", "BTC")->is_certain);
   CHECK(read.flattens().at("pool:r").left.at(0).size == dec("2"));
   CHECK((read.version() == rules.version() && read.last_lease() == 3));
-  CHECK((read.lines().at("sole").holder == 3 && *read.saved().at("sole").text == "kept"));
+  CHECK((read.lines().at("sole").last_holder == 3 && *read.saved().at("sole").text == "kept"));
 }
 
 TEST_CASE("rate meters are read as they were written, whole or not at all") {
