@@ -53,7 +53,7 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
                                                      "false}}, {name: prices, auth: {method: none}}"))
     book, started = nodes.place_orders(), start_times(nodes)
     expect_offline_check_to_match_tree(nodes)
-    said = nodes.config("set", "drain_timeout=7s")
+    said = nodes.config("set", "restart.intensity=8")
     expect("restart.intensity: 5 -> 8" in said and "interrupts no connection" in said, said)
     expect(in_force(nodes, "restarts_allowed", "/prices") == [8], "a node's own connections do not have it")
     wait_for("the pool's connections have it", lambda: in_force(nodes, "restarts_allowed", "/quotes-") == [8])
