@@ -190,8 +190,9 @@ def unit(build, work):
     prefix = install(build, work / "prefix")
     units = prefix / "lib/systemd/system"
     services = [units / "caf-node.service", units / "caf-node-backup.service"]
-    said = run("systemd-analyze", "verify", "--man=no", *services, units / "caf-node-backup.timer")
-    expect("caf-node" not in said, f"systemd complains: {said}")
+    said = run("systemd-analyze", "verify", "--man=no", *services, units / "caf-node-backup.timer",
+               units / "caf-program@.service")
+    expect("caf-" not in said, f"systemd complains: {said}")
     for path in services:
         said = run("systemd-analyze", "security", "--offline=true", f"--threshold={EXPOSURE_MAX}", path)
         print(said.splitlines()[-1])
