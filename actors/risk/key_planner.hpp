@@ -16,7 +16,7 @@ namespace cafnode::risk {
 struct host_standing {
   bool is_leaving = false;                      // it is drained, or not heard
   bool is_home = false;                         // of the key's first pool, if that is direct
-  std::optional<std::uint32_t> round_trip_us{}; // to the exchange of that pool, if it is not direct
+  std::optional<std::uint32_t> round_trip_us{}; // to the exchange of that pool
 };
 
 /// What the deciding node knows beside the rules. The defaults are those of a single node.
