@@ -108,14 +108,13 @@ void await_disk(process::process_base& self, const std::shared_ptr<std::atomic<s
 void mark_while_down(process::process_base& self, const std::shared_ptr<gate_round>& round,
                      const std::shared_ptr<session::connection_record>& record, const orders::order_filter& filter) {
   const auto& connection = *record;
-  // A stray may be a newer holder's order, which only the log can tell.
-  const bool spares_strays = filter.holder != 0 && is_of_pool(connection);
+  const bool is_pooled = is_of_pool(connection);
   std::vector<std::string> labels;
   if (const auto ledger = connection.orders())
     ledger->read([&](const orders::ledger& book) {
       for (const auto* order : book.live_of(filter.key))
         if (filter.matches(*order) && (order->is_wanted || orders::may_live(*order)) &&
-            !(spares_strays && order->origin.holder == 0))
+            !(is_pooled && orders::may_be_successors(*order, filter.holder)))
           labels.push_back(order->latest().report.label);
     });
   const auto unwritten = std::make_shared<std::atomic<std::size_t>>(labels.size());

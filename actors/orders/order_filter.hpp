@@ -7,6 +7,12 @@
 
 namespace cafnode::orders {
 
+/// Whether only a pool's log may cancel this order for that holder of an exclusive key. A node that is cut off still
+/// hears from the exchange, so an order that it has found there may be a newer holder's.
+[[nodiscard]] inline bool may_be_successors(const intent& order, std::uint64_t holder) noexcept {
+  return holder != 0 && order.origin.holder == 0;
+}
+
 /// Selects orders by their terms. An empty filter matches every order but protective stops.
 struct order_filter {
   std::string instrument{}; // empty: any

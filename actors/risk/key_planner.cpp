@@ -105,11 +105,18 @@ std::optional<command::any> key_planner::fill_vacancy(const key_round& round, ke
   times.unheld_since = times.unheld_since.value_or(round.now);
   const auto unheld_for = round.now - *times.unheld_since;
   const auto* successor = round.successor();
+  if (successor == nullptr && line.is_passing())
+    return round.ending("it has left, and no copy has taken its orders over");
+  // A node cancels without the log, so orders pass only when no node would still obey their last holder.
+  if (const auto& unaware = round.around.unaware_nodes;
+      line.is_passing() && !unaware.empty() && !CAFNODE_MUTANT(orders_passed_behind_a_node)) {
+    if (std::max(unheld_for, round.around.unheard_for(unaware.front())) < lost_after)
+      return std::nullopt;
+    return round.ending(fmt::format("it has left while {} was not heard", unaware.front()));
+  }
   if (successor != nullptr && (line.last_holder == 0 || unheld_for >= quiet_wait_max ||
                                round.around.is_quiet(round.key) || CAFNODE_MUTANT(key_passed_at_once)))
     return command::pass_key{round.key, successor->session, line.last_holder};
-  if (successor == nullptr && line.is_passing())
-    return round.ending("it has left, and no copy has taken its orders over");
   const std::chrono::milliseconds patience{round.rules.keys().at(round.key).successor_within_ms};
   if (line.is_deserted && unheld_for >= patience)
     return command::desert_key{round.key, line.last_holder};
@@ -147,15 +154,16 @@ bool has_request_under_way(const orders::ledger& ledger, std::string_view key, s
     const auto& attempt = order->latest();
     if (orders::wants_again(*order) && !order->asked.is_protective) // it may have terms that the exchange has not seen
       return true;
+    if (attempt.is_over())
+      return false;
+    if (!attempt.is_known()) // it is sent again if it has not arrived
+      return order->is_wanted || attempt.standing == orders::standing::asked || may_arrive(attempt.valid_until_ms);
     // An exchange that has acknowledged a request may carry it out after its deadline, and the stream then tells.
-    const bool is_only_acknowledged = !attempt.is_over() && attempt.is_known() && attempt.report.updated_ms == 0;
-    // An order that may never have arrived is sent again if it has not.
-    const bool may_be_repeated = order->is_wanted && !attempt.is_over() && !attempt.is_known();
-    if (is_only_acknowledged || may_be_repeated || attempt.standing == orders::standing::asked ||
-        (attempt.standing == orders::standing::open && attempt.edit && !attempt.has_unknown_edit()))
-      return true;
-    return !attempt.is_over() && ((!attempt.is_known() && may_arrive(attempt.valid_until_ms)) ||
-                                  (attempt.edit && may_arrive(attempt.edit->valid_until_ms)));
+    const bool is_only_acknowledged = attempt.report.updated_ms == 0;
+    const bool is_cancelled_by_user = !order->is_wanted && order->note.empty();
+    const bool awaits_edit = attempt.standing == orders::standing::open && !attempt.has_unknown_edit();
+    return is_only_acknowledged || is_cancelled_by_user ||
+           (attempt.edit && (awaits_edit || may_arrive(attempt.edit->valid_until_ms)));
   });
 }
 

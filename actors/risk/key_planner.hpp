@@ -23,6 +23,8 @@ struct host_standing {
 struct key_surroundings {
   /// Whether no request of an earlier holder of this key can still be carried out.
   std::function<bool(const std::string& key)> is_quiet;
+  /// The nodes that may still take a cancel from a holder that has ended.
+  std::vector<std::string> unaware_nodes{};
   /// Zero: it is heard.
   std::function<base::duration(const std::string& node)> unheard_for = [](const std::string&) {
     return base::duration{};
@@ -62,8 +64,8 @@ private:
   rule_book::by_name<key_times> times_; // by key
 };
 
-/// Whether the exchange may yet carry out an order or an edit of the key. `exchange_ms` is the least that its clock
-/// shows.
+/// Whether the exchange may yet carry out an order, an edit or a cancel of the key. `exchange_ms` is the least that its
+/// clock shows.
 [[nodiscard]] bool has_request_under_way(const orders::ledger& ledger, std::string_view key, std::int64_t exchange_ms);
 
 } // namespace cafnode::risk

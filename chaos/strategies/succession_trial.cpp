@@ -18,7 +18,15 @@ namespace {
 using namespace std::chrono_literals;
 
 /// In the order of `succession_hazards`.
-enum class scene : std::uint8_t { host_lost, copy_cut_off, copy_hangs, copy_killed, clean_exit, holder_outlives_node };
+enum class scene : std::uint8_t {
+  host_lost,
+  copy_cut_off,
+  copy_hangs,
+  copy_killed,
+  clean_exit,
+  holder_outlives_node,
+  cancel_left_behind
+};
 
 constexpr const char* shared_key = "maker";
 constexpr auto strategy_lease_time = 5s;
@@ -58,13 +66,17 @@ public:
     serve_until(60s, [this] { return is_back(); });
     serve(2s);
     check();
-    for (auto* copy : {&second_, &first_})
+    for (auto* copy : {&second_, &first_, &leaver_})
       copy->reset();
     return std::move(found_);
   }
 
 private:
   [[nodiscard]] bool is_calm() const { return plan_.account->storms.empty(); }
+
+  [[nodiscard]] bool may_hand_over() const {
+    return scene_ == scene::clean_exit || scene_ == scene::cancel_left_behind;
+  }
 
   bool serve_until(base::duration most, const std::function<bool()>& holds) {
     return pass_until(
@@ -81,7 +93,7 @@ private:
   }
 
   void start(std::optional<gateway_client>& copy, const std::string& name, std::size_t node, std::uint64_t held = 0) {
-    const bool stays = name == "first" && scene_ == scene::copy_cut_off;
+    const bool stays = name == "first" && (scene_ == scene::copy_cut_off || scene_ == scene::cancel_left_behind);
     copy.emplace(world_,
                  client_login{.key = shared_key,
                               .secret = secret_of_key(shared_key),
@@ -176,12 +188,36 @@ private:
     case scene::holder_outlives_node:
       hooks_.strike({chance_.chance(1, 2) ? "kill_node" : "freeze_node", home, {}, lasts});
       return lasts;
+    case scene::cancel_left_behind:
+      return leave_cancel_behind();
     case scene::copy_killed:
     case scene::clean_exit:
       break;
     }
     end_first();
     return 1s;
+  }
+
+  /// The first copy has two sockets. It cancels at a node that is cut off, and logs out at another.
+  base::duration leave_cancel_behind() {
+    const auto node = chance_.next() % world_.computers().size();
+    const auto held = first_->held();
+    is_busy_ = false;
+    start(leaver_, "first", node + 1, held);
+    serve(1'500ms);
+    start(first_, "first", node, held);
+    serve(1'500ms);
+    const auto lasts = 1ms * (chance_.chance(1, 3) ? chance_.between(200, 2'000) : chance_.between(3'500, 7'000));
+    hooks_.strike({"net_cut", world_.computers()[node]->name(), {}, lasts});
+    serve(1ms * chance_.between(0, 300));
+    if (chance_.chance(1, 2))
+      call(first_, "order.cancel", {{"id", "quote"}});
+    else
+      call(first_, "order.cancel_all", {});
+    serve(1ms * chance_.between(0, 100));
+    leaver_->log_out();
+    is_busy_ = true;
+    return lasts;
   }
 
   void pause_first(base::duration lasts) {
@@ -206,8 +242,9 @@ private:
 
   void act() {
     const auto now = world_.time().now();
-    if (second_)
-      second_->tick();
+    for (auto* copy : {&second_, &leaver_})
+      if (*copy)
+        (*copy)->tick();
     if (second_ && second_->held() != 0 && !std::exchange(has_second_begun_, true)) {
       passed_us_ = world_.age_us();
       call(second_, "order.place", quote("anchor", second_price));
@@ -223,7 +260,7 @@ private:
       send_next();
   }
 
-  /// Cancels come only once they are too late, so that whatever they take is a fault.
+  /// These cancels come only once they are too late, so that whatever they take is a fault.
   void send_next() {
     next_request_at_ = world_.time().now() + (has_second_begun_ ? request_every / 3 : request_every);
     const auto price = first_prices_from + price_step * (++requests_ % 250);
@@ -289,15 +326,16 @@ private:
     for (const auto& order : story.orders | std::views::values)
       for (const auto& step : order.steps) {
         // The nodes place an order again that the second copy has taken over.
-        const bool is_request = step.what == order_step::edited ||
-                                (step.what == order_step::placed && (scene_ != scene::clean_exit || is_calm()));
+        const bool is_request =
+            step.what == order_step::edited || (step.what == order_step::placed && (!may_hand_over() || is_calm()));
         if (is_request && step.at_us > second_us && step.price >= base::numeric::whole(first_prices_from) &&
             step.price < base::numeric::whole(second_price) && !order.is_stop)
           blame("old_holder_acted",
                 fmt::format("the exchange took the first copy's price {} {} ms after the second's order",
                             step.price.to_string(), (step.at_us - second_us) / 1000));
       }
-    const bool has_bound = is_calm() && scene_ != scene::copy_hangs && !is_engine_slow_;
+    const bool has_bound =
+        is_calm() && scene_ != scene::copy_hangs && scene_ != scene::cancel_left_behind && !is_engine_slow_;
     const auto key_within =
         successor_within + successor_round_trips * 2 * way_between(plan_.world.cluster->apart, 0, 2);
     if (has_bound && (passed_us_ - struck_us_ > key_within / 1us || second_us - struck_us_ > order_within / 1us))
@@ -332,6 +370,7 @@ private:
   deaf_listener listener_;
   std::optional<gateway_client> first_;
   std::optional<gateway_client> second_;
+  std::optional<gateway_client> leaver_; // the first copy's other socket
   std::size_t home_ = 0;
   std::int64_t requests_ = 0; // of the first copy
   std::int64_t struck_us_ = 0;

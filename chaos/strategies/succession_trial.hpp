@@ -6,8 +6,9 @@
 
 namespace cafnode::chaos {
 
-inline constexpr auto succession_hazards = std::to_array<std::string_view>(
-    {"host_lost", "copy_cut_off", "copy_hangs", "copy_killed", "clean_exit", "holder_outlives_node"});
+inline constexpr auto succession_hazards =
+    std::to_array<std::string_view>({"host_lost", "copy_cut_off", "copy_hangs", "copy_killed", "clean_exit",
+                                     "holder_outlives_node", "cancel_left_behind"});
 
 /// Two copies of a strategy share an exclusive key. The first never believes that it has lost the key: it goes on
 /// placing, editing, cancelling and saving, at whichever node it reaches.

@@ -27,9 +27,8 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
       entry.ranges.push_back({name, row->planned});
   for (const auto& [pool, id] : router_.overtaken_by(wanted))
     cancel_one(pool, id);
-  // A stray may be a newer holder's order, which only the log can tell.
   const auto is_meant = [&filter = wanted.filter](const std::string&, const orders::intent& order) {
-    const bool is_spared = filter.holder != 0 && order.origin.holder == 0;
+    const bool is_spared = orders::may_be_successors(order, filter.holder);
     return filter.matches(order) && !is_spared ? std::optional{std::string{}} : std::nullopt;
   };
   if (!wanted.connections.empty())

@@ -45,6 +45,14 @@ std::size_t cancel_relay::withdraw_where(const reason_of& why, const std::vector
   return count;
 }
 
+void cancel_relay::log_withdrawn() {
+  for (auto& [name, watched] : watched_)
+    for (auto& [number, order] : watched.orders)
+      if (const auto* logged = row_of(at_.picture.state.ledger(name)->book().live(), number);
+          logged != nullptr && logged->is_wanted && !std::exchange(order.is_owner_told, true))
+        at_.out.push(command::unwanted{name, number, order.note.value_or("")});
+}
+
 /// A new owner may give their numbers to other orders, so only their own session hears of this.
 std::size_t cancel_relay::withdraw_unlogged(const std::string& connection, const reason_of& why) {
   const auto* here = own_session(connection);

@@ -40,6 +40,9 @@ public:
   std::size_t withdraw_where(const reason_of& why, const std::vector<std::string>& connections = {},
                              std::string_view key = {});
 
+  /// Writes at once what was withdrawn here and is still wanted in the log.
+  void log_withdrawn();
+
   /// Whether this unsettled order was withdrawn here; the log may not know.
   [[nodiscard]] bool is_withdrawn(std::string_view connection, std::uint64_t intent) const;
   /// Whether the exchange has told this node that this unsettled order is not open; the log may not know.

@@ -1,6 +1,7 @@
 // Tries, and what comes of them. Where a request goes: order_router_choice.cpp.
 #include "trading/pools/order_router.hpp"
 
+#include "actors/risk/holder_fence.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
@@ -521,7 +522,9 @@ void order_router::withdraw(job& one) {
   if (one.intent == 0 || is_stopping_ || drops_cancels())
     return;
   one.is_doubtful = true;
-  relay_.withdraw(one.connection, one.intent, std::get<session::cancel_order>(one.wanted.wish).note);
+  const auto& cancel = std::get<session::cancel_order>(one.wanted.wish);
+  if (!risk::is_fenced(at_.tables().rules, cancel.holder)) // else the order may be its successor's by now
+    relay_.withdraw(one.connection, one.intent, cancel.note);
 }
 
 /// For a cancel whose time is up. False: it is another request, or it cannot be kept; nobody was answered then.

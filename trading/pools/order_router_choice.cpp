@@ -314,8 +314,8 @@ bool order_router::cancel_stop_in_log(job& one, const std::string& name) {
   const auto holder = std::get<session::cancel_order>(one.wanted.wish).holder;
   const auto& ledger = at_.picture.state.ledger(one.connection)->book();
   const auto* order = holder != 0 ? row_of(ledger.live(), ledger.number_of(name)) : nullptr;
-  if (order == nullptr || (!order->asked.is_protective && order->origin.holder != 0) || !order->is_wanted ||
-      CAFNODE_MUTANT(stop_cancelled_beside_log)) {
+  if (order == nullptr || (!order->asked.is_protective && !orders::may_be_successors(*order, holder)) ||
+      !order->is_wanted || CAFNODE_MUTANT(stop_cancelled_beside_log)) {
     one.intent = ledger.number_of(name);
     return false;
   }

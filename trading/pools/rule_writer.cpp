@@ -157,8 +157,12 @@ order_outcome rule_writer::give_up(const job& one) {
 void rule_writer::on_applied(const batch& entry, const pool_news& news) {
   publish();
   heard_at_ = at_.now();
-  if (at_.tables().holder_ended_at == at_.tables().applied && at_.picture.has_caught_up)
-    at_.out.push(command::sign{}); // the next holder waits to hear that this node has read it
+  // The next holder of a key waits to hear that this node has read the end of the last, and what it has cancelled.
+  if (const auto ended = at_.tables().rules.holders_ended();
+      at_.picture.has_caught_up && std::exchange(holders_signed_, ended) != ended) {
+    relay_.log_withdrawn();
+    at_.out.push(command::sign{ended});
+  }
   auto ruled = news.ruled.begin(); // one for each such command, if the entry was taken
   for (const auto& each : entry.commands) {
     const auto* rule = std::get_if<command::rule>(&each);

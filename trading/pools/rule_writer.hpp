@@ -84,6 +84,7 @@ private:
   std::set<std::uint64_t> unconfirmed_; // tickets of jobs with `unread` nodes
   by_name<local_halt> local_halts_;     // by scope
   std::uint64_t last_ticket_ = 0;
+  std::uint64_t holders_signed_ = 0;
   std::uint64_t timers_sent_ = 0;  // the place of the last such command in the outbox
   std::uint64_t reports_sent_ = 0; // likewise of the last report of a position
   std::size_t reports_out_ = 0;    // how many of the board's reports are on their way

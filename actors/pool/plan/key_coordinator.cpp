@@ -40,8 +40,13 @@ std::vector<command::any> key_coordinator::decide(const pool_state& state, const
     const bool may_be_lost = sight != nullptr && seen.now - *since_ >= renewals_arrive_within;
     return std::max(base::duration{1}, may_be_lost ? seen.now - sight->link_since : base::duration{});
   };
+  std::vector<std::string> unaware;
+  for (const auto& [name, node] : tables.nodes)
+    if (node.holders_ended < tables.rules.holders_ended())
+      unaware.push_back(name);
   const risk::key_surroundings around{
       .is_quiet = [&](const std::string& key) { return is_quiet(state, key, seen.now); },
+      .unaware_nodes = std::move(unaware),
       .unheard_for = unheard_for,
       .standing_of = std::bind_front(standing_of, std::cref(tables), std::cref(seen))};
   std::vector<command::any> commands;
@@ -82,7 +87,7 @@ bool key_coordinator::is_quiet(const pool_state& state, const std::string& key, 
     const auto* owner = row_of(tables.nodes, row.node);
     const bool may_act =
         row.said.block.names(key) || std::ranges::any_of(ledger.live_of(key), &orders::intent::is_wanted);
-    return (owner != nullptr && may_act && owner->seen < tables.holder_ended_at) ||
+    return (owner != nullptr && may_act && owner->holders_ended < tables.rules.holders_ended()) ||
            (row.unswept.names(key) && row.unswept.until_ms >= exchange_ms) ||
            risk::has_request_under_way(ledger, key, exchange_ms);
   });

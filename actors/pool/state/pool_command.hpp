@@ -99,7 +99,11 @@ struct node_report {
 };
 
 /// Changes nothing. Who reads its own knows all that was committed before; others know how far it has read.
-struct sign {};
+struct sign {
+  /// How many holders of exclusive keys have ended, as its sender has read. The cancels that it took from them come
+  /// before this. 0: it says nothing of that.
+  std::uint64_t holders_ended = 0;
+};
 
 /// One order is to be several.
 struct split {

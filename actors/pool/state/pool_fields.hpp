@@ -138,7 +138,8 @@ void fields(Archive& all, share_row& of) {
 
 template<class Archive>
 void fields(Archive& all, node_row& of) {
-  all(of.is, of.said, of.run, of.batches, of.enrolled_at, of.heard_at, of.seen, of.has_lapsed, of.shares);
+  all(of.is, of.said, of.run, of.batches, of.enrolled_at, of.heard_at, of.seen, of.has_lapsed, of.shares,
+      of.holders_ended);
 }
 
 template<class Archive>
@@ -204,7 +205,7 @@ template<class Archive>
 void fields(Archive& all, pool_tables& of) {
   auto claims = claims_of(of);
   all(of.level, of.applied, of.revision, of.pools, of.nodes, of.connections, claims, of.covers, of.last_cover,
-      of.extension.edits, of.rules, of.rates, of.accounts, of.hedges, of.holder_ended_at);
+      of.extension.edits, of.rules, of.rates, of.accounts, of.hedges);
   if constexpr (Archive::is_reading)
     add_claims(of, std::move(claims));
 }

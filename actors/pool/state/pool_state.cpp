@@ -56,7 +56,6 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   verdicts_ = &rules;
   is_.has_limits_by_pool = rules.has_limits_by_pool();
   sender_ = what.node;
-  const auto holders_ended = is_.rules.holders_ended();
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
       what.revision >= before + consensus::revision_leap)
@@ -70,8 +69,6 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   hedge_book{is_, *this, news_.events}.finish(what);
   rules.finish_entry(*this, is_);
   is_.has_limits_by_pool = false;
-  if (is_.rules.holders_ended() != holders_ended)
-    is_.holder_ended_at = is_.applied;
   widen_stream();
   return std::exchange(news_, {});
 }
@@ -112,6 +109,11 @@ bool pool_state::admit(const batch& what) {
     if (what.seen >= share.since)
       share = {share.granted, share.granted, share.since, 0};
   return true;
+}
+
+void pool_state::take(const command::sign& what) {
+  if (auto* node = row_of(is_.nodes, sender_))
+    node->holders_ended = std::max(node->holders_ended, what.holders_ended);
 }
 
 void pool_state::tell(std::string_view kind, std::string subject, std::string cause, observe::field_list fields) {

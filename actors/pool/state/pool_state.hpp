@@ -86,7 +86,7 @@ private:
 
   void take(const command::checkpoint&) {}
 
-  void take(const command::sign&) {}
+  void take(const command::sign& what);
 
   void take(const command::offer& what);
   void take(const command::key_proof& what);

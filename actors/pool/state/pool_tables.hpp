@@ -48,7 +48,8 @@ struct node_row {
   std::uint64_t heard_at = 0;
   std::uint64_t seen = 0;
   bool has_lapsed = false;
-  by_name<share_row> shares; // by account
+  by_name<share_row> shares;       // by account
+  std::uint64_t holders_ended = 0; // as it has signed last
 
   /// Null: its configuration has no such pool.
   [[nodiscard]] const pool_spec* offer(std::string_view pool) const noexcept;
@@ -163,7 +164,6 @@ struct pool_tables {
   risk::rate_meters rates;
   std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key
   hedge_tables hedges;
-  std::uint64_t holder_ended_at = 0; // the latest entry with which an exclusive key has lost its holder
   std::uint32_t level = base::level; // of the build that has written the checkpoint
   bool has_limits_by_pool = false;   // only while an entry is applied whose verdicts say so; not stored
 

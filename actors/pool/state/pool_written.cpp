@@ -43,8 +43,8 @@ void fields(Archive& all, describe& of) {
 namespace command {
 
 template<class Archive>
-void fields(Archive& all, sign&) {
-  all();
+void fields(Archive& all, sign& of) {
+  all(of.holders_ended);
 }
 
 template<class Archive>

@@ -274,8 +274,9 @@ void admission_queue::ask(const cancel_order& wanted, caf::response_promise prom
   const auto has_id = [&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; };
   const bool has_waited = core_.book().number_of_id(wanted.name) == 0 && take_back(has_id) != 0;
   if (const auto intent = has_waited ? 0 : core_.book().number_of(wanted.name); intent != 0) {
-    if (const auto* order = core_.find_live(intent); wanted.holder != 0 && core_.context.outside.tenure &&
-                                                     order != nullptr && order->is_wanted && order->origin.holder == 0)
+    if (const auto* order = core_.find_live(intent); order != nullptr && order->is_wanted &&
+                                                     core_.context.outside.tenure &&
+                                                     orders::may_be_successors(*order, wanted.holder))
       return promise.deliver(
           refusal_of(refusal_reason::not_master, "this may be a newer holder's order, so the log has to cancel it"));
     cancels_.cancel(intent, std::move(promise), wanted);

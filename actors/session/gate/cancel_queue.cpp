@@ -111,13 +111,10 @@ void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, c
 }
 
 std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
-  // A node that is cut off still hears from the exchange, so a stray of the key may be a newer holder's order.
-  // The log cancels those, if the holder is still the newest.
-  const bool spares_strays = wanted.filter.holder != 0 && core_.context.outside.tenure;
   std::vector<std::uint64_t> matching;
   for (const auto* order : core_.book().live_of(wanted.filter.key))
     if (wanted.filter.matches(*order) && (order->is_wanted || orders::may_live(*order)) &&
-        !(spares_strays && order->origin.holder == 0))
+        !(core_.context.outside.tenure && orders::may_be_successors(*order, wanted.filter.holder)))
       matching.push_back(order->number);
   for (const auto number : matching) {
     committed_.insert(number);

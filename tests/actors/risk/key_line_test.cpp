@@ -11,6 +11,7 @@ struct two_hosts {
   rule_book rules;
   key_planner planner;
   base::time_point now{};
+  std::vector<std::string> unaware_nodes;
   bool is_quiet = true;
   std::map<std::string, host_standing> standings;
 
@@ -35,6 +36,7 @@ struct two_hosts {
   void pass(base::duration time) {
     const key_surroundings around{
         .is_quiet = [this](const std::string&) { return is_quiet; },
+        .unaware_nodes = unaware_nodes,
         .standing_of = [this](const std::string&, const std::string& node) { return standings[node]; }};
     for (const auto& decided : planner.decide(rules, around, now += time))
       accept(rules, decided);
@@ -139,3 +141,23 @@ TEST_CASE_FIXTURE(two_hosts, "a spare that keeps crashing halts no holder that w
 }
 
 } // namespace cafnode::risk
+
+TEST_CASE_FIXTURE(two_hosts, "orders pass only when every node has read their holder's end") {
+  const auto lease = line().lease;
+  unaware_nodes = {"c"};
+  accept(rules, command::leave_key{"sole", "s~a", true}, "a");
+  pass(0s);
+  pass(key_planner::lost_after - 1ms);
+  CHECK(holder() == "");
+  SUBCASE("it answers") {
+    unaware_nodes.clear();
+    pass(0s);
+    CHECK(line().lease == lease);
+  }
+  SUBCASE("it stays away") {
+    pass(1ms);
+    pass(0s);
+    CHECK_FALSE(rules.leases().contains(lease));
+  }
+  CHECK(holder() == "b");
+}
