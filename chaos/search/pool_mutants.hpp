@@ -419,7 +419,8 @@ inline constexpr std::array succession_mutants{
                    "passes a key on while a request of its last holder is under way", "old_holder_acted"}
         .on("bybit"),
     driver::mutant{"orders_passed_behind_a_node", "actors/risk/key_planner.cpp",
-                   "hands orders over that a node which is cut off may still cancel", "old_holder_acted"},
+                   "hands orders over that a node which is cut off may still cancel", "old_holder_acted"}
+        .on("binance"),
     driver::mutant{"lost_holder_kept", "actors/risk/key_planner.cpp",
                    "lets a copy wait for the whole lease of a holder whose host is lost", "succession_slow"},
     driver::mutant{"orders_not_handed_over", "actors/risk/lease_editor.cpp", "cancels the orders at a clean exit",
