@@ -1,6 +1,8 @@
 #include "conf/assignment.hpp"
 
+#include "conf/document_edit.hpp"
 #include "conf/scalar.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/supervisor_keys.hpp"
 #include "runtime/base/spelling.hpp"
 
@@ -120,14 +122,17 @@ base::result<assignment, std::string> parse_assigned_key(const std::string& writ
   return base::failure{unknown_key_text(written, path, candidates)};
 }
 
-/// Only brackets and quotes make it YAML, so that a command or a URL needs no quoting. None: it is no valid YAML.
-std::optional<document_node> parse_assigned_value(std::string_view text) {
-  if (text.find_first_of("[{'\"") != 0)
-    return document_node{node_kind::scalar, {}, std::string{text}, false, {}, {}};
-  const source from{{}, std::string{text}};
-  fault_sink sink{from};
-  auto value = parse_document(from, sink);
-  return sink.has_any_error() ? std::nullopt : std::move(value);
+/// It means what it means behind the key in a file. Where a file would need quotes, it is plain text, and so is all of
+/// a command. None: it begins with a bracket or a quote, and is no valid YAML.
+std::optional<document_node> parse_assigned_value(std::string_view key, std::string_view text) {
+  const auto file = tree_of({{}, fmt::format("value: {}", text)});
+  auto value = file ? std::optional{file->members.front().value} : std::nullopt;
+  if (text.find_first_of("[{'\"") == 0)
+    return value;
+  const bool is_whole = !text.starts_with('#') && (!is_secret_key(key) || !text.contains(" #"));
+  if (value && is_whole && !value->quoted)
+    return value;
+  return document_node{node_kind::scalar, {}, std::string{text}, false, {}, {}};
 }
 
 } // namespace
@@ -148,7 +153,7 @@ base::result<std::vector<assignment>, std::string> parse_assignments(std::string
     if (std::ranges::count(all, wanted.written, &assignment::written) > 1)
       return base::failure{wanted.written + " is given twice"};
     if (const auto text = base::trim_blanks(line); !text.empty()) {
-      wanted.value = parse_assigned_value(text);
+      wanted.value = parse_assigned_value(wanted.key, text);
       if (!wanted.value)
         return base::failure{
             fmt::format("the value of {} begins with a bracket or a quote, but is not valid YAML", wanted.written)};

@@ -254,8 +254,19 @@ loaded cluster_document::compose(loaded host, const cluster_target& target) cons
 std::vector<change> diff(const cluster_document& before, const cluster_document& after) {
   std::vector<change> all;
   std::set<std::string> common;
+  // Without `exchanges` each node has those of its own file, so nothing is known to be removed.
+  const bool leaves_exchanges = before.has_exchanges() && !after.has_exchanges();
+  if (leaves_exchanges) {
+    auto& whole = all.emplace_back();
+    whole.path = "exchanges";
+    whole.before = "those of the cluster's file";
+    whole.after = "those of each node's own file";
+    whole.effect = apply_effect::restart_child;
+  }
   for (const auto& target : targets_of(before, after))
     for (auto& each : diff(before.resolve(target).config, after.resolve(target).config)) {
+      if (leaves_exchanges && each.path.starts_with("exchanges."))
+        continue;
       const auto prefix = prefix_of(target);
       if (prefix.empty())
         common.insert(format_change(each));

@@ -89,6 +89,55 @@ bool erase_value_at(document_node& map, std::string_view path) {
   return is_erased;
 }
 
+// NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth
+void revert_change(document_node& node, const document_node& before, const document_node& after) {
+  if (is_same_value(node, after)) {
+    node = before;
+    return;
+  }
+  for (std::size_t place = 0; before.items.size() == after.items.size() && place < after.items.size(); ++place)
+    if (const auto* name = value_at(after.items[place], "name"))
+      for (auto& entry : node.items)
+        if (const auto* own = value_at(entry, "name"); own != nullptr && own->text == name->text)
+          revert_change(entry, before.items[place], after.items[place]);
+  if (node.kind != node_kind::map || after.kind != node_kind::map)
+    return;
+  for (const auto& [key, at, changed] : after.members) {
+    const auto member = std::ranges::find(node.members, key, &document_member::key);
+    const auto* old = value_at(before, key);
+    if (member != node.members.end() && old == nullptr && is_same_value(member->value, changed))
+      node.members.erase(member);
+    else if (member != node.members.end())
+      revert_change(member->value, old != nullptr ? *old : document_node{}, changed);
+  }
+  for (const auto& member : before.members)
+    if (value_at(after, member.key) == nullptr && value_at(node, member.key) == nullptr)
+      node.members.push_back(member);
+}
+
+// NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth
+bool is_same_value(const document_node& left, const document_node& right) {
+  const auto is_in_right = [&right](const document_member& member) { // NOLINT(misc-no-recursion)
+    const auto found = std::ranges::find(right.members, member.key, &document_member::key);
+    return found != right.members.end() && is_same_value(member.value, found->value);
+  };
+  return left.kind == right.kind && left.text == right.text && left.members.size() == right.members.size() &&
+         std::ranges::equal(left.items, right.items, is_same_value) && std::ranges::all_of(left.members, is_in_right);
+}
+
+std::optional<document_node> tree_of(const source& from) {
+  fault_sink sink{from};
+  auto root = parse_document(from, sink);
+  return sink.has_any_error() ? std::nullopt : std::move(root);
+}
+
+std::string write_in_line(const document_node& value) {
+  YAML::Emitter out;
+  emit_node(out << YAML::Flow << YAML::BeginSeq, value);
+  out << YAML::EndSeq;
+  return {out.c_str() + 1, out.size() - 2};
+}
+
 std::string write_document(const document_node& root) {
   YAML::Emitter out;
   emit_node(out, root);

@@ -3,7 +3,7 @@
 #include "conf/document_edit.hpp"
 #include "conf/field.hpp"
 #include "conf/secret_source.hpp"
-#include "runtime/base/json_text.hpp"
+#include "conf/text_edit.hpp"
 
 #include <fmt/format.h>
 
@@ -34,12 +34,6 @@ std::string hidden(std::string_view path, const std::string& value) {
   return value.empty() || names_file || is_placeholder(value) || reference_in(value) ? value : placeholder_for(value);
 }
 
-std::optional<document_node> tree_of(const source& from) {
-  fault_sink sink{from};
-  auto root = parse_document(from, sink);
-  return sink.has_any_error() ? std::nullopt : std::move(root);
-}
-
 /// In the order of the text.
 void collect_secrets(document_node& node, std::vector<document_member*>& into) {
   for (auto& item : node.items)
@@ -51,19 +45,6 @@ void collect_secrets(document_node& node, std::vector<document_member*>& into) {
       collect_secrets(member.value, into);
 }
 
-/// How many bytes the scalar takes that `written` begins with, if it is on one line.
-std::size_t written_length(std::string_view written, const document_node& scalar) {
-  if (!written.starts_with('"') && !written.starts_with('\''))
-    return scalar.text.size();
-  const char quote = written.front();
-  for (std::size_t at = 1; at < written.size(); ++at)
-    if (quote == '"' ? written[at] == '\\' : written.substr(at, 2) == "''")
-      ++at;
-    else if (written[at] == quote)
-      return at + 1;
-  return written.size();
-}
-
 /// Gives each secret key the value that `wanted` returns for it. None: the text is no YAML.
 std::optional<std::string> replace_secrets(const std::string& text,
                                            const std::function<std::string(const document_member&)>& wanted) {
@@ -71,26 +52,14 @@ std::optional<std::string> replace_secrets(const std::string& text,
   auto root = tree_of(from);
   if (!root)
     return std::nullopt;
+  const auto before = *root;
   std::vector<document_member*> secrets;
   collect_secrets(*root, secrets);
-  std::ranges::reverse(secrets); // so that no replacement moves the next
-  auto edited = from.text();
   for (auto* member : secrets) {
-    auto value = wanted(*member);
-    auto& scalar = member->value;
-    if (value == scalar.text)
-      continue;
-    const auto written = from.from(scalar.at);
-    edited.replace(from.text().size() - written.size(), written_length(written, scalar), base::json_string(value));
-    scalar.text = std::move(value);
-    scalar.quoted = true;
+    member->value.text = wanted(*member);
+    member->value.quoted = true;
   }
-  if (edited == from.text())
-    return text;
-  // The parser does not say where a scalar ends. The edit keeps the comments, but only the tree is certain.
-  auto rewritten = write_document(*root);
-  const auto read_back = tree_of(source{{}, edited});
-  return read_back && write_document(*read_back) == rewritten ? edited : rewritten;
+  return is_same_value(before, *root) ? text : edited_text(from, before, *root);
 }
 
 /// Where the value of a secret key begins in the comment of a line; npos if there is none.

@@ -4,6 +4,7 @@
 #include "conf/cluster_document.hpp"
 #include "conf/document_edit.hpp"
 #include "conf/scalar.hpp"
+#include "conf/text_edit.hpp"
 
 #include <fmt/format.h>
 
@@ -157,11 +158,10 @@ base::result<std::string, std::string> set_in_text(const std::string& text, std:
   if (!all)
     return base::failure{all.fault()};
   const source from{{}, text};
-  fault_sink sink{from};
-  auto root = parse_document(from, sink);
-  if (!root || root->kind != node_kind::map || sink.has_any_error())
+  auto root = tree_of(from);
+  if (!root || root->kind != node_kind::map)
     return base::failure{std::string{"the configuration to be changed cannot be read"}};
-  const auto before = write_document(*root);
+  const auto before = *root;
   for (const auto& wanted : all.value()) {
     if (!of_cluster && !wanted.group.empty())
       return base::failure{wanted.written + " is in a section of the cluster's configuration: add --cluster"};
@@ -170,8 +170,7 @@ base::result<std::string, std::string> set_in_text(const std::string& text, std:
     if (auto wrong = assign_in_document(*root, wanted); !wrong.empty())
       return base::failure{std::move(wrong)};
   }
-  const auto after = write_document(*root);
-  return after == before ? text : after;
+  return is_same_value(before, *root) ? text : edited_text(from, before, *root);
 }
 
 } // namespace
@@ -184,11 +183,25 @@ base::result<std::string, std::string> set_in_cluster_text(const std::string& te
   return set_in_text(text, lines, true);
 }
 
+std::string without_change(const std::string& text, const std::string& before, const std::string& after) {
+  if (text == after)
+    return before;
+  const source file{{}, text};
+  const auto tree = tree_of(file);
+  const auto old = tree_of({{}, before});
+  const auto changed = tree_of({{}, after});
+  if (!tree || !old || !changed)
+    return text;
+  auto reverted = *tree;
+  revert_change(reverted, *old, *changed);
+  return is_same_value(*tree, reverted) ? text : edited_text(file, *tree, reverted);
+}
+
 std::string describe_settings(std::string_view lines) {
   std::string text;
   if (const auto all = parse_assignments(lines))
     for (const auto& each : all.value())
-      text += (text.empty() ? "set " : ", ") + each.written;
+      text += (text.empty() ? "set " : ", ") + each.written + (each.value ? "" : " (removed)");
   return printable(text, 200);
 }
 

@@ -24,4 +24,7 @@ inline constexpr std::string_view empty_cluster_text = "apiVersion: caf-node/v1\
 /// The first error with its hint, and without its place in a text that nobody has seen.
 [[nodiscard]] std::string describe_first_error(const std::vector<fault>& faults);
 
+/// `text` without the change that has led from `before` to `after`. What has been changed since then stays.
+[[nodiscard]] std::string without_change(const std::string& text, const std::string& before, const std::string& after);
+
 } // namespace cafnode::conf

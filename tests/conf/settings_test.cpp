@@ -56,9 +56,46 @@ TEST_CASE("a setting without a value brings the default back, and a pool stays a
 }
 
 TEST_CASE("the value of a setting stays text") {
-  for (const std::string text : {"a: b # c", "null", "*x &y", "- $HOME=1", "grüße"})
+  for (const std::string text : {"a: b # c", "echo # c", "# c", "*x &y", "- $HOME=1", "grüße"})
     CHECK(load_text({}, set_in_node_text(two_exchanges, "alerts.command=" + text).value()).config.alerts.command ==
           text);
+}
+
+TEST_CASE("a value means what it means in a file") {
+  const std::string head = "apiVersion: caf-node/v1\nkind: Cluster\n";
+  for (const auto& [key, value] : {std::pair{"drain_timeout", "7s # for the auditors"},
+                                   {"drain_timeout", "~"},
+                                   {"alerts.command", "null"},
+                                   {"log.level", "'warn'"}}) {
+    const auto set = set_in_cluster_text(head, std::string{key} + "=" + value).value();
+    const cluster_document file{{}, head + key + ": " + value};
+    CAPTURE(set);
+    CHECK(diff(file, cluster_document{{}, set}).empty());
+    CHECK(describe_first_error(file.check()) == describe_first_error(cluster_document{{}, set}.check()));
+  }
+}
+
+TEST_CASE("a version without exchanges removes none: each node has its own") {
+  const auto changes = diff(cluster_document{{}, two_exchanges}, cluster_document{{}, std::string{empty_cluster_text}});
+  CHECK(std::ranges::count(changes, change_kind::removed, &change::kind) == 0);
+  CHECK(changes.at(0).after == "those of each node's own file");
+}
+
+TEST_CASE("a change is taken back without what has followed it") {
+  const auto with = [](const std::string& text, std::string_view lines) {
+    return set_in_node_text(text, lines).value();
+  };
+  for (const auto* change : {"restart.intensity=0", "supervisors.all.period=5s", "log.level=warn",
+                             "pool.lost_after=", "connections.quotes.count=9"}) {
+    CAPTURE(change);
+    const auto* later = "supervisors.egress.intensity=7\nexchanges.main.restart.period=3m";
+    const auto pushed = with(two_exchanges, change);
+    CHECK(without_change(pushed, two_exchanges, pushed) == two_exchanges);
+    const cluster_document left{{}, without_change(with(pushed, later), two_exchanges, pushed)};
+    CHECK(diff(left, cluster_document{{}, with(two_exchanges, later)}).empty());
+  }
+  const auto pushed = with(two_exchanges, "log.level=warn");
+  CHECK(without_change(with(pushed, "log.level=error"), two_exchanges, pushed) == with(pushed, "log.level=error"));
 }
 
 TEST_CASE("restart.intensity reaches the connections without exchanges in the text, and under a rule for all") {
