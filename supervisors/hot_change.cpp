@@ -88,12 +88,7 @@ std::variant<job, call_answer> hot_change::begin(call_id call, const change_tuni
   work_->call = call;
   work_->plan = std::make_shared<const change_plan>(plan_change(on_.flags, {}, flags, {}));
   work_->left_stopped = those_left_stopped();
-  const auto& old = on_.flags.pacing;
-  const bool is_quicker = old && (!flags.pacing || flags.pacing->backoff.first < old->backoff.first ||
-                                  flags.pacing->backoff.cap < old->backoff.cap);
   use_flags(planned_);
-  if (is_quicker) // whoever corrects a long back-off wants the waiting children back
-    on_.failures.wait_anew();
   return end().answer;
 }
 
@@ -277,10 +272,14 @@ void hot_change::use_flags(const supervisor_flags& planned) {
     for (const auto slot : work_->left_stopped)
       if (auto* child = on_.children.find(slot); child && child->phase == child_phase::stopped)
         on_.children.set_phase(*child, child_phase::waiting_for_time);
+  const auto& old = on_.flags.pacing;
+  const bool is_quicker = old && (!flags.pacing || flags.pacing->backoff.first < old->backoff.first ||
+                                  flags.pacing->backoff.cap < old->backoff.cap);
   on_.flags = flags;
   on_.budgets.change(on_.flags);
   forget_paces(*work_->plan);
-  if (was_independent != now_independent)
+  // Whoever corrects a long back-off wants the waiting children back.
+  if (was_independent != now_independent || is_quicker)
     on_.failures.wait_anew();
 }
 

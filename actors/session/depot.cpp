@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/trading_thread.hpp"
+#include "actors/session/connection_pauses.hpp"
 #include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
@@ -24,7 +25,7 @@ namespace cafnode::session {
 
 namespace {
 
-// Connections of an exchange whose tree gave up, within a minute; then the exchange's supervisor does.
+// Connections of an exchange whose tree gave up, within a minute; then each that fails is paused.
 constexpr std::size_t failures_max = 10;
 constexpr std::chrono::milliseconds failure_period{60'000};
 
@@ -362,6 +363,7 @@ std::optional<supervision::supervisor_plan> depot::exchange_plan(std::string_vie
   if (wanted == nullptr)
     return std::nullopt;
   auto plan = empty_plan(wanted->path, "exchange", wanted->connections.size());
+  pause_failing_connections(plan.flags);
   plan.children.reserve(wanted->connections.size());
   for (const auto& connection : wanted->connections)
     plan.children.push_back(connection_child(connection));

@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: crash-loop-above
-description: All connections' supervisors are killed until the exchange's gives up; the root starts the exchange anew.
+description: All connections' supervisors are killed until the budget of the exchange's is spent. It pauses them, and stays.
 
 steps:
   # More than ten restarts within 60 s are too many, and each of these is four.
@@ -10,5 +10,6 @@ steps:
   - id: one-too-many
     fault: {type: kill_actor, target: deribit/c*}
     expect:
-      - {event: intensity_exceeded, of: tokyo/deribit, within: 2s}
+      - {event: circuit_opened, within: 2s}
+      - {event: intensity_exceeded, never_within: 5s}
       - {connection: all, is: live, within: 30s}

@@ -3,6 +3,7 @@
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_controller.hpp"
+#include "actors/session/connection_pauses.hpp"
 #include "actors/session/restart_scope.hpp"
 #include "runtime/process/spawn.hpp"
 #include "trading/pools/pool_keeper.hpp"
@@ -61,6 +62,7 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   auto plan = plan_at(pools_path, inputs);
   plan.flags.strategy = supervision::strategy::one_for_all;
   auto sessions = plan_at(sessions_path, inputs);
+  session::pause_failing_connections(sessions.flags);
   sessions.strategy_fixed_because = session::connections_restart_alone;
   plan.children.push_back(supervisor_of(std::move(sessions)));
   plan.children.push_back(placement_child(where, inputs)); // it stops after the keeper, whose connections it moves
