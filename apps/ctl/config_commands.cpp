@@ -123,10 +123,23 @@ std::string egress_note_since(const options& chosen, bool cluster, std::int64_t 
   return changes ? egress_change_text(changes.value()) : "";
 }
 
+/// With the index, the undo is refused once it would take a later change with it.
+std::string undo_text(std::int64_t before, std::int64_t version, bool cluster) {
+  return fmt::format("to undo it: cafctl config rollback {}{} --index {}\n", before, cluster ? " --cluster" : "",
+                     version);
+}
+
+/// A shell makes `KEY=` of a variable that is not set.
+void tell_of_removals(const std::vector<std::string>& settings) {
+  for (const auto& setting : settings)
+    if (const auto key = base::trim_blanks(setting); !key.empty() && key.find('=') == key.size() - 1)
+      base::write_error(fmt::format("note: {} has no value, which removes the key\n", printable(key)));
+}
+
 exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
-  const auto own_version = how.settings.empty() ? running_version(chosen) : 0;
+  const auto own_version = how.file.empty() ? 0 : running_version(chosen);
   response<api::cluster_config_result> done =
       client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
   if (const auto plan = done.body().plan(); !chosen.as_json && plan.ok().get())
@@ -140,14 +153,12 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
   put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
   if (chosen.as_json || done.body().result() == "unchanged")
     return exit_code::ok;
-  if (how.settings.empty()) {
+  if (!how.file.empty()) {
     // The cluster's first version has none before it, and a section may concern other nodes alone.
     const auto note = egress_note_since(chosen, false, own_version);
     put(note.empty() ? egress_note_since(chosen, true, done.body().version().get() - 1) : note);
-  } else {
-    // With the index, the undo is refused once it would take a later change with it.
-    const auto version = done.body().version().get();
-    put(fmt::format("to undo it: cafctl config rollback {} --cluster --index {}\n", version - 1, version));
+  } else if (!how.settings.empty()) {
+    put(undo_text(done.body().version().get() - 1, done.body().version().get(), true));
   }
   return exit_code::ok;
 }
@@ -167,14 +178,23 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
       client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
   if (!done)
     return fail(chosen, done.fault());
+  const auto version = done.body().version().get();
+  const bool has_changed = done.body().result() == "applied";
+  if (!chosen.as_json && has_changed && !how.version.empty())
+    if (const auto changes = client{chosen.where, chosen.timeout}.get(
+            config_path(false, fmt::format("/diff?from={}&to={}", own_version, version))))
+      put(config_diff_text(changes.value(), chosen.how));
   put(chosen.as_json ? json_line(done.value()) : config_report_text(done.value()));
   if (!chosen.as_json) {
     put(egress_note_since(chosen, false, own_version));
     const answer status = client{chosen.where, chosen.timeout}.get("/api/v1/config");
     put(status ? config_waiting_text(status.value(), chosen.how)
                : "whether some of it waits for a restart: cafctl config status\n");
+    // If another change has come in between, no version lacks only this one.
+    if (has_changed && !how.settings.empty() && version == own_version + 1)
+      put(undo_text(own_version, version, false));
   }
-  warn_of_cluster(chosen, done.body().result() == "applied" ? "was changed" : "was asked");
+  warn_of_cluster(chosen, has_changed ? "was changed" : "was asked");
   return exit_code::ok;
 }
 
@@ -230,6 +250,7 @@ exit_code apply_config(const options& chosen, const apply_options& how) {
 }
 
 exit_code set_config(const options& chosen, const apply_options& how) {
+  tell_of_removals(how.settings);
   std::string lines;
   for (const auto& each : how.settings)
     lines += each + "\n";

@@ -4,6 +4,7 @@
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
 #include "chaos/stage/machine_time.hpp"
+#include "control/chaos/run_registry.hpp"
 #include "runtime/observe/timestamp.hpp"
 
 #include <boost/json/value.hpp>
@@ -17,7 +18,7 @@ namespace cafnode::chaos {
 
 namespace {
 
-constexpr std::size_t pushes_max = 64;
+constexpr std::size_t pushes_max = 24; // the node's history has to keep each, and the version before
 
 /// A node that freezes or dies may do so before its answer has left.
 bool may_be_done(const call_failure& why) {
@@ -233,23 +234,22 @@ void node_injector::cut(const fault_order& order, injected_fault& done) {
 
 /// The first change is under way until the heal, which takes back all of them. A launched node keeps them.
 void node_injector::push_config(const fault_order& order, injected_fault& done) {
-  const auto& hand = cluster_.lease_of(cluster_.entry_name())->hand();
-  const auto earlier = hand.config();
+  auto& lease = *cluster_.lease_of(cluster_.entry_name());
+  const auto& hand = lease.hand();
   const auto change = value_of(order, "change");
-  auto text = hand.config_with(change);
-  if (!text || !earlier || pushed_.size() >= pushes_max) {
-    done.refusal = !text      ? text.fault()
-                   : !earlier ? "the node does not answer"
-                              : fmt::format("more than {} changes in one run", pushes_max);
+  const bool is_kept = cluster_.is_launched();
+  done.refusal = !is_kept && pushes_.size() >= pushes_max ? fmt::format("more than {} changes in one run", pushes_max)
+                                                          : hand.why_not_settable(change);
+  if (!done.refusal.empty())
     return;
-  }
-  pushes_.push_back(std::async(std::launch::async, [&hand, changed = text.value()] { hand.push(changed); }));
-  pushed_.push_back({change, std::move(text).value()});
+  lease.send_report(); // only a node that knows the run can miss its runner
+  const auto reason = is_kept ? "chaos" : control::push_reason(run_id_);
+  pushes_.push_back(std::async(std::launch::async, [&hand, change, reason] { hand.push(change, reason); }));
   done.hits.push_back(cluster_.entry_name());
-  if (pushed_.size() == 1 && !cluster_.is_launched())
-    done.undo.emplace_back([this, &hand, before = *earlier] {
+  if (pushes_.size() == 1 && !is_kept)
+    done.undo.emplace_back([this, &hand] {
       pushes_.clear(); // waits for them
-      return hand.put_back(before, std::exchange(pushed_, {}));
+      return hand.take_back(run_id_);
     });
 }
 

@@ -17,7 +17,7 @@ public:
   static constexpr std::chrono::seconds restart_patience{30};
 
   /// `cluster` outlives it.
-  explicit node_injector(remote_cluster& cluster) : cluster_{cluster} {}
+  node_injector(remote_cluster& cluster, std::string run_id) : cluster_{cluster}, run_id_{std::move(run_id)} {}
 
   /// A fault that aims at actors, nodes or links.
   [[nodiscard]] injected_fault inject(const fault_order& order);
@@ -35,7 +35,7 @@ private:
   void push_config(const fault_order& order, injected_fault& done);
 
   remote_cluster& cluster_;
-  std::vector<pushed_config> pushed_;
+  std::string run_id_;
   std::list<std::future<void>> pushes_;
 };
 

@@ -31,6 +31,7 @@ public:
   /// The node learns at once that it has to end its drain, or cancel the run's orders, should the runner die.
   void announce_drain(bool is_drained);
   void announce_orders();
+  void send_report();
 
   /// The runner will not reach the node for `span`: it gets as much longer, at once.
   void extend(std::chrono::milliseconds span);
@@ -50,7 +51,6 @@ private:
   void renew();
   [[nodiscard]] bool check_hold();
   [[nodiscard]] std::string read_started() const;
-  void send_report();
 
   const node_hand hand_;
   const json_caller api_;

@@ -317,7 +317,7 @@ private:
   const bool trades_alone_ = launcher_ && !launcher_->plan().stage.has_program;
   remote_cluster cluster_;
   std::optional<remote_exchange> exchange_;
-  node_injector node_faults_{cluster_};
+  node_injector node_faults_{cluster_, options_.run.id};
   std::optional<connection_injector> connection_faults_;
   std::optional<process_injector> process_faults_; // with a launcher
   std::optional<pool_workload> pool_;

@@ -59,9 +59,6 @@ std::optional<refusal> why_not_remote(const script_fault& fault, const layout& t
   if (order.type == "stop_node" && !terms.is_one_node)
     return refusal{"stop_node cannot be undone from here: a service manager does not restart a node that stops cleanly",
                    "use kill_node or drain_node"};
-  if (order.type == "push_config" && !terms.is_one_node)
-    return refusal{"push_config cannot heal by itself: the change would stay if the runner were killed",
-                   "use `cafctl config set --cluster KEY=VALUE` beside the run, or --node"};
   const auto struck = struck_by(order, there);
   const auto is_own = [&there](const std::string& name) {
     return there.cluster.empty() || !split_target(name).nodes.empty();

@@ -13,11 +13,11 @@ cafnode_module(chaos_program HEADERS program.hpp SOURCES program.cpp DEPS cafnod
 
 # The launcher of real processes, and the clients of their control APIs.
 cafnode_module(chaos_processes
-  HEADERS audit_file.hpp config_return.hpp crowd.hpp fault_hands.hpp json_caller.hpp leave_taking.hpp life_sign.hpp
+  HEADERS audit_file.hpp crowd.hpp fault_hands.hpp json_caller.hpp leave_taking.hpp life_sign.hpp
           line_finder.hpp machine_time.hpp own_house.hpp
           own_cluster.hpp pool_crowd.hpp run_folder.hpp api_rows.hpp list_history.hpp stage_failure.hpp link_probe.hpp
           own_proxies.hpp order_line.hpp small_disk.hpp hosted_maker.hpp own_makers.hpp
-  SOURCES audit_file.cpp config_return.cpp crowd.cpp fault_hands.cpp json_caller.cpp leave_taking.cpp life_sign.cpp
+  SOURCES audit_file.cpp crowd.cpp fault_hands.cpp json_caller.cpp leave_taking.cpp life_sign.cpp
           line_finder.cpp own_house.cpp run_folder.cpp
           own_cluster.cpp pool_crowd.cpp api_rows.cpp list_history.cpp link_probe.cpp own_proxies.cpp
           order_line.cpp small_disk.cpp hosted_maker.cpp own_makers.cpp

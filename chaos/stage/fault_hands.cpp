@@ -15,6 +15,7 @@ namespace json = boost::json;
 namespace {
 
 constexpr std::string_view faults_path = "/api/v1/chaos/faults";
+constexpr std::chrono::seconds push_patience{40}; // until it is known whether all came back
 constexpr int clock_readings = 5;
 constexpr int clock_readings_max = 200;        // on a busy machine, until one is quick
 constexpr std::int64_t quick_reading_us = 400; // half of it is the error, and an order's answer takes longer
@@ -62,37 +63,26 @@ void node_hand::let_go() const {
   static_cast<void>(api_.call("DELETE", fmt::format("{}?run={}", faults_path, run_)));
 }
 
-std::optional<node_hand::config_version> node_hand::config() const {
-  const auto now = api_.call("GET", "/api/v1/config/version");
-  return now ? std::optional{config_version{number_in(now.value(), "version"), text_in(now.value(), "text")}}
-             : std::nullopt;
-}
-
-std::string node_hand::put_back(const config_version& earlier, const std::vector<pushed_config>& pushed) const {
-  const auto before = config();
-  if (before && before->text == earlier.text)
-    return {};
-  if (auto left = before ? left_in_others_config(before->text, earlier.text, pushed) : std::nullopt)
-    return std::move(*left);
-  push(earlier.text);
-  const auto now = config();
-  return now && now->text == earlier.text
-             ? std::string{}
-             : fmt::format("the node keeps the changed configuration; `cafctl config rollback {}` puts the earlier "
-                           "one back",
-                           earlier.number);
-}
-
-base::result<std::string, std::string> node_hand::config_with(const std::string& change) const {
+std::string node_hand::why_not_settable(const std::string& change) const {
   const auto now = api_.call("GET", "/api/v1/config/version");
   if (!now)
-    return base::failure{now.fault().text};
-  return conf::set_in_node_text(text_in(now.value(), "text"), change);
+    return now.fault().text;
+  const auto changed = conf::set_in_node_text(text_in(now.value(), "text"), change);
+  return changed ? std::string{} : changed.fault();
 }
 
-void node_hand::push(const std::string& text) const {
-  constexpr std::chrono::seconds patience{40}; // until it is known whether all came back
-  static_cast<void>(json_caller{api_.address(), patience}.call("POST", "/api/v1/config/apply?who=caf-chaos", text));
+void node_hand::push(const std::string& change, const std::string& reason) const {
+  auto why = reason;
+  std::ranges::replace(why, ' ', '+');
+  static_cast<void>(json_caller{api_.address(), push_patience}.call(
+      "POST", "/api/v1/config/apply?who=caf-chaos&set=1&why=" + why, change));
+}
+
+std::string node_hand::take_back(const std::string& run_id) const {
+  const auto target = fmt::format("/api/v1/config/rollback?who=caf-chaos&timeout_ms={}&run={}",
+                                  std::chrono::milliseconds{push_patience}.count(), run_id);
+  const auto answer = json_caller{api_.address(), push_patience}.call("POST", target);
+  return answer ? std::string{} : "the node keeps the changed configuration: " + answer.fault().text;
 }
 
 // -- the exchange -----------------------------------------------------------------------------------------------------

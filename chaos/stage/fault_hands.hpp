@@ -1,7 +1,6 @@
 #pragma once
 
 #include "chaos/run/exchange_desk.hpp"
-#include "chaos/stage/config_return.hpp"
 #include "chaos/stage/json_caller.hpp"
 #include "chaos/stage/line_finder.hpp"
 #include "chaos/stage/stage.hpp"
@@ -36,25 +35,12 @@ public:
   /// Heals all of this run, and lets the node go.
   void let_go() const;
 
-  /// A configuration that it has, or had.
-  struct config_version {
-    std::int64_t number = 0;
-    std::string text;
-  };
-
-  /// The one that runs; none: it does not say.
-  [[nodiscard]] std::optional<config_version> config() const;
-
-  /// Has an earlier configuration run again in place of what was pushed since; one of somebody else stays. Empty:
-  /// nothing is left of ours; else what to do about it. Waits as push().
-  [[nodiscard]] std::string put_back(const config_version& earlier, const std::vector<pushed_config>& pushed) const;
-
-  /// Its configuration with one value changed, "PATH=VALUE"; the fault says why not.
-  [[nodiscard]] base::result<std::string, std::string> config_with(const std::string& change) const;
-
-  /// Sends it a configuration and waits until it runs or was taken back: up to 40 s. What became of it the events tell.
-  /// Any thread.
-  void push(const std::string& text) const;
+  /// Why "KEY=VALUE" cannot be set in its configuration; empty: it can be tried.
+  [[nodiscard]] std::string why_not_settable(const std::string& change) const;
+  /// Sets it, and waits until it runs or was undone: up to 40 s. What became of it the events tell. Any thread.
+  void push(const std::string& change, const std::string& reason) const;
+  /// Has the node take back what the run with this ID has pushed. Empty: nothing is left. Waits as push().
+  [[nodiscard]] std::string take_back(const std::string& run_id) const;
 
 private:
   json_caller api_;

@@ -27,6 +27,15 @@ void send_and_forget(const net::http_handler& api, net::http_request request) {
   api(std::move(request), reply_to_node([](const std::string&) {}));
 }
 
+void take_back_pushes(const net::http_handler& api, const std::string& run_id,
+                      std::shared_ptr<std::atomic<bool>> has_pushes) {
+  api(local_request("POST", "/api/v1/config/rollback", {{"run", run_id}, {"who", "caf-node"}}),
+      reply_to_node([has_pushes = std::move(has_pushes)](const std::string& text) {
+        if (const auto response = read_answer(text); response && response->status == 200)
+          *has_pushes = false;
+      }));
+}
+
 /// Null if the node cannot list its orders now.
 exact_json::value live_orders(const net::http_handler& api, const std::string& after) {
   const auto written = std::make_shared<std::string>();
@@ -48,12 +57,16 @@ void run_service::tick() {
   for (const auto& each : registry_.expire(now, holder && holder->until > now ? holder->run : "")) {
     if (each.has_drained)
       send_and_forget(local_, local_request("POST", "/api/v1/nodes/" + views_.facts.name + "/undrain"));
-    if (each.has_orders)
-      cleanups_[each.id] = {};
+    cleanups_[each.id] = {.after = {}, .has_orders = each.has_orders};
   }
   for (auto next = cleanups_.begin(); next != cleanups_.end();) {
     auto& [id, state] = *next;
-    const bool is_over = !registry_.is_abandoned(id) || ++state.ticks > cleanup_ticks_max || cancel_orders(id, state);
+    const bool is_over =
+        !registry_.is_abandoned(id) || ++state.ticks > cleanup_ticks_max || (!state.has_orders && !*state.has_pushes);
+    if (!is_over && state.has_orders)
+      state.has_orders = !cancel_orders(id, state);
+    if (!is_over && *state.has_pushes)
+      take_back_pushes(local_, id, state.has_pushes);
     next = is_over ? cleanups_.erase(next) : std::next(next);
   }
 }

@@ -4,13 +4,14 @@
 #include "control/node_views.hpp"
 #include "runtime/net/http_server.hpp"
 
+#include <atomic>
 #include <map>
 #include <string>
 
 namespace cafnode::control {
 
-/// Keeps a node's chaos runs, and undoes what an abandoned one left that no lease ends: it cancels the run's orders and
-/// ends its drain of this node. On the control thread.
+/// Keeps a node's chaos runs, and undoes what an abandoned one left that no lease ends: it cancels the run's orders,
+/// takes back its pushes, and ends its drain of this node. On the control thread.
 class run_service {
 public:
   static constexpr std::size_t cancels_per_tick = 50;
@@ -25,11 +26,13 @@ public:
   [[nodiscard]] run_registry& registry() noexcept { return registry_; }
 
 private:
-  /// A search of the live orders for those of one run, a page per tick.
+  /// What is left of one run. Its orders are searched for among the live ones, a page per tick.
   struct cleanup {
     std::string after;      // the next page
     bool has_found = false; // in this pass over the pages
     std::size_t ticks = 0;
+    bool has_orders = false;
+    std::shared_ptr<std::atomic<bool>> has_pushes = std::make_shared<std::atomic<bool>>(true); // as far as is known
   };
 
   /// True: a whole pass has found nothing to cancel.

@@ -121,6 +121,7 @@ std::string to_json(const config_status& status) {
                                          .store = status.store,
                                          .file = status.file,
                                          .drift = status.drift,
+                                         .file_edited = status.is_file_edited,
                                          .after_restart = api::list_of(status.after_restart, describe_change)});
 }
 

@@ -14,12 +14,13 @@ namespace cafnode::control {
 struct config_status {
   std::string node;
   version_entry running;
-  std::string stage = "idle";              // of the change that is under way: "look_at_health"
-  std::uint64_t proposed = 0;              // its version
-  std::string trouble;                     // the store's, or of a change that could not be taken back; empty: none
-  std::string store;                       // where versions are kept; empty: in memory only
-  std::string file;                        // the node's own; empty: it has none
-  std::string drift;                       // how the file differs from what runs; empty: not at all
+  std::string stage = "idle"; // of the change that is under way: "look_at_health"
+  std::uint64_t proposed = 0; // its version
+  std::string trouble;        // the store's, or of a change that could not be taken back; empty: none
+  std::string store;          // where versions are kept; empty: in memory only
+  std::string file;           // the node's own; empty: it has none
+  std::string drift;          // how the file differs from what runs; empty: not at all
+  bool is_file_edited = false;
   std::vector<conf::change> after_restart; // what runs only after a restart of the node
 };
 

@@ -37,6 +37,18 @@ supervisor_profiles supervisors_under(const config_outside& outside, const conf:
   return with_configured(outside.tunings->profiles(), config, region);
 }
 
+/// Whether the file is as it was when the node took a version from it.
+bool has_run_its_file(const config_outside& outside) {
+  std::string why;
+  const auto text = outside.read_file(why);
+  const auto history = outside.store->history();
+  if (!text || !history)
+    return false;
+  const auto hash = config_hash(*text);
+  const auto seen = outside.store->file_hash();
+  return (seen && seen.value() == hash) || std::ranges::contains(history.value(), hash, &version_entry::hash);
+}
+
 /// A value that came into force unasked, as at a start, deletes nothing and stands against no other change. Pushing it
 /// again asks for its deletion.
 bool asks_for_deletion(const config_wish& wish, const config_plan& plan, bool changes_keep_days) {
@@ -72,9 +84,11 @@ config_keeper::config_keeper(caf::actor_config& config, config_outside outside, 
       saved_{std::move(saved)} {}
 
 caf::behavior config_keeper::behave() {
+  const auto first_version = version_.number;
   if (const auto saved = std::exchange(*saved_, nullptr))
     take_over(std::move(*saved));
   watch_file();
+  take_back_leftovers(first_version);
   return {
       [this](const config_wish& wish) { return on_wish(wish); },
   };
@@ -175,6 +189,7 @@ config_answer config_keeper::on_status() {
   status.store = outside_.store_place;
   status.file = outside_.file;
   status.drift = drift();
+  status.is_file_edited = !status.drift.empty() && !has_run_its_file(outside_);
   status.after_restart = waits_for_restart();
   return {config_outcome::done, {}, {}, to_json(status)};
 }

@@ -164,6 +164,12 @@ private:
   void want_egress(conf::node_config config) const;
   void publish(config_step what, std::string cause, std::uint64_t version, observe::field_list fields = {});
 
+  // -- chaos runs: config_keeper_chaos.cpp ---------------------------------------------------------------------------
+
+  caf::result<config_answer> take_back_run(config_wish wish);
+  /// No run outlives the node's process, so what one has pushed up to this version is taken back.
+  void take_back_leftovers(std::uint64_t first_version);
+
   config_outside outside_;
   const conf::node_config begun_; // what of it takes a restart of the node is what the node has
   conf::loaded running_;
@@ -180,6 +186,7 @@ private:
   process::timer pause_;
   process::timer store_pause_;
   process::timer file_timer_;
+  process::timer leftover_timer_;
   std::optional<caf::error> stopping_;
   std::shared_ptr<state_slot> saved_;
 };

@@ -1,5 +1,6 @@
 #include "actors/session/messages.hpp"
 #include "control/push/config_keeper.hpp"
+#include "control/push/later_changes.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -26,12 +27,25 @@ std::string costs_of(const config_plan& plan) {
                                    orders);
 }
 
+std::vector<past_change> changes_in(const config_store& store) {
+  std::vector<past_change> changes;
+  if (const auto history = store.history())
+    for (const auto& entry : history.value())
+      if (entry.state != version_state::undone && entry.source != version_source::undo)
+        changes.push_back({entry.number, entry.who, entry.why});
+  return changes;
+}
+
 } // namespace
 
 caf::result<config_answer> config_keeper::on_rollback(config_wish wish) {
+  if (!wish.run.empty())
+    return take_back_run(std::move(wish));
   auto kept = outside_.store->get(wish.version);
   if (!kept)
     return not_done(config_outcome::not_found, kept.fault().message, "cafctl config history shows what is kept");
+  if (auto refused = why_rollback_takes_more(wish, version_.number, changes_in(*outside_.store)))
+    return std::move(*refused);
   wish.name = fmt::format("version {}", wish.version);
   wish.text = std::move(kept).value().text;
   if (wish.why.empty())

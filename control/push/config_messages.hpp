@@ -40,6 +40,7 @@ struct config_wish {
   std::string why;
   push_limits limits;
   bool edits = false; // `text` has lines of KEY=VALUE, to be set in the text that runs
+  std::string run{};  // a chaos run's ID: a rollback takes back its pushes, instead of going to `version`
 };
 
 enum class config_outcome : std::uint8_t {

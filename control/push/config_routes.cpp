@@ -166,9 +166,11 @@ void post_config_apply(api_call& call) {
 void post_config_rollback(api_call& call) {
   wish_reader reader{call.request};
   auto wish = reader.wish(config_question::rollback);
+  wish.run = reader.text(api::post_config_rollback::run, text_kind::word);
   if (reader.fault)
     return call.fail(*reader.fault);
-  if (wish.version == 0 && reader.count(api::get_config_version::version, 1, 0, any_version) != 0) // it is absent
+  if (wish.run.empty() && wish.version == 0 &&
+      reader.count(api::get_config_version::version, 1, 0, any_version) != 0) // it is absent
     return call.fail(bad_request("which version?", "POST /api/v1/config/rollback?version=N"));
   ask(call, std::move(wish));
 }

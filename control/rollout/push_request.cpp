@@ -270,7 +270,7 @@ void push_request::decide(const std::vector<trial_result>& all) {
     return finish(std::move(*refused));
   if (!refusals.empty() && !CAFNODE_MUTANT(config_nack_ignored))
     return finish(not_done(config_outcome::unavailable, refusals, "nothing was changed on any node"));
-  if (wanted_.edits)
+  if (wanted_.edits || wanted_.what == config_question::rollback)
     plan_ = plan_json(base_number_, version_.text.hash, all, warnings_);
   if (const auto* head = head_of(state); !changes && head != nullptr && head->text.hash == version_.text.hash)
     return finish({config_outcome::done,

@@ -1,6 +1,7 @@
 #include "control/rollout/service.hpp"
 
 #include "conf/settings.hpp"
+#include "control/push/later_changes.hpp"
 #include "control/rollout/event_kinds.hpp"
 #include "control/rollout/queries.hpp"
 
@@ -23,6 +24,14 @@ bool is_without_document(const cluster_state& state, std::uint64_t number) {
   return std::ranges::any_of(state.versions, [number](const version& each) {
     return number == 0 || (each.number == number && each.text.hash.empty());
   });
+}
+
+std::vector<past_change> changes_of(const cluster_state& state) {
+  std::vector<past_change> changes;
+  for (const auto& each : state.versions)
+    if (each.progress != progress::undone && each.source != source::undo)
+      changes.push_back({each.number, each.who, each.why});
+  return changes;
 }
 
 } // namespace
@@ -91,6 +100,10 @@ std::optional<config_answer> service::serve(config_request asked, caf::response_
     const bool has_no_text = is_without_document(log.state(), wanted.version);
     if (!found && !has_no_text)
       return found.fault();
+    if (auto refused = why_rollback_takes_more(wanted, log.state().versions.back().number, changes_of(log.state())))
+      return refused;
+    // A change that comes before this one's turn has not been checked.
+    wanted.index = wanted.index != 0 ? wanted.index : log.state().versions.back().number;
     wanted.name = fmt::format("version {}", wanted.version);
     wanted.text = has_no_text ? std::string{conf::empty_cluster_text} : std::move(found).value().second;
     wanted.why = wanted.why.empty() ? "rollback to " + wanted.name : wanted.why;

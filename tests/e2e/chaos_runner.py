@@ -186,6 +186,26 @@ steps:
             expect(not market.ask("/orders"), f"orders stay: {market.ask('/orders')}")
 
 
+def a_push_ends_with_its_runner(binaries, market):
+    """The node takes it back, and leaves what an operator has set meanwhile."""
+    pushes = HEAD + """steps:
+  - fault: {{type: push_config, change: restart.intensity=0}}
+  - wait: 5m
+"""
+    with runs(binaries) as run, node(binaries, market.port, "--allow-chaos", "--state", run.folder / "state") as one:
+        def text():
+            return one.ask("GET", "/api/v1/config/version")[1]["text"]
+        runner = run.start("killed", pushes, "--node", one.socket.name, cwd=one.socket.parent)
+        wait_for("the push runs", lambda: "intensity: 0" in text())
+        wait_for("an operator sets another key", lambda: subprocess.run(
+            [binaries / "cafctl", "--addr", one.socket, "config", "set", "drain_timeout=41s"],
+            capture_output=True, check=False).returncode == 0)
+        runner.kill()
+        runner.communicate()
+        wait_for("the node takes the push back", lambda: "intensity: 0" not in text())
+        expect("drain_timeout: 41s" in text(), "the operator's key went with it")
+
+
 def right_link(binaries, market):
     """Of two connections that look alike the one that is meant is cut, and what it had is placed again and goes."""
     cut = HEAD + """workload: {{rate: 10/s, mix: {{place: 1}}}}
@@ -235,4 +255,5 @@ steps:
 
 if __name__ == "__main__":
     check("chaos_runner", (bad_scripts, killed_runner, asked_to_end, others_node, nothing_stays, right_link,
-                           a_role_that_nobody_has_is_waited_for, launched_pool_needs_no_first_node))
+                           a_push_ends_with_its_runner, a_role_that_nobody_has_is_waited_for,
+                           launched_pool_needs_no_first_node))

@@ -120,8 +120,10 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
     nodes.config("rollback", 0)
     undo = nodes.config("set", "log.level=warn").rpartition("cafctl ")[2].split()
     nodes.config("set", "drain_timeout=7s")
-    expect(nodes.ask(TOKYO, *undo)[0] != 0, f"{undo} has taken a later change with it")
-    nodes.config("rollback", 0)
+    code, said = nodes.ask(TOKYO, *undo)
+    expect(code != 0 and "(set drain_timeout)" in said, f"{undo} has taken a later change with it: {said}")
+    expect("log.level= has no value, which removes" in nodes.config("set", "log.level="), "a removal is silent")
+    expect("drain_timeout: 7s -> 9s" in nodes.config("rollback", 0), "a rollback does not show its difference")
     expect(in_force(nodes, "restarts_allowed") == before and "drain_timeout: 9s" in nodes.runs(TOKYO), "not undone")
 
     file = nodes.folder / f"{TOKYO}.yaml"

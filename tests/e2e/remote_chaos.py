@@ -59,7 +59,6 @@ def refusals(cluster):
                          ("type: cut_link, target: flow-4", "nothing here is called 'flow-4'"),
                          ("type: kill_actor, target: 'osaka:keeper'", "nothing here is called"),
                          ("type: stop_node, target: master", "does not restart"),
-                         ("type: push_config, change: log.level=debug", "cannot heal by itself"),
                          ("type: net_delay, for: 1s", "needs a proxy"),
                          ("type: kill_node", "would kill all 3 nodes"),
                          ("type: others_fill, target: flow-1", "there is no workload"),

@@ -50,6 +50,7 @@ CONFIG_STATUS = Object(
     Field("store", TEXT, "where the versions are kept; empty if that store cannot be opened"),
     Field("file", TEXT, "the node's own file; empty if it has none"),
     Field("drift", TEXT, "how the file differs from the running version, or why it cannot be read; else empty"),
+    Field("file_edited", BOOLEAN, "whether `drift` comes from the file, and not only from pushes"),
     Field("after_restart", ListOf(CONFIG_CHANGE), "the stored changes that wait for a restart of the node"),
     base=CONFIG_VERSION)
 
@@ -231,7 +232,7 @@ CLUSTER_RESULT = Object(
     Field("version", INTEGER, "the new version; if `unchanged`, the latest version"),
     Field("took_us", INTEGER, "the time from the request to this response"),
     ROLLOUT_NODES,
-    optional("plan", CLUSTER_PLAN, "the plan that the nodes agreed to; only with `set`"))
+    optional("plan", CLUSTER_PLAN, "the plan that the nodes agreed to; only with `set`, and for a rollback"))
 
 # Parameters
 
@@ -252,6 +253,8 @@ WAIT = optional("wait_ms", INTEGER, "how long to wait for the rollout: 0 to 60,0
 SET = optional("set", BOOLEAN, "the body is not YAML, but lines of "
                "[`KEY=VALUE`](../guides/cluster-config.md#set-single-keys) that change the latest version")
 OLD_VERSION = Field("version", INTEGER, "the version whose text is applied")
+TAKES_MORE = ("A rollback that would take back [more than was meant](../guides/cluster-config.md#go-back) gets 409 "
+              "`stale`.")
 NODE_YAML = Media("application/yaml", "the node's [configuration](configuration.md)")
 CLUSTER_YAML = Media(
     "application/yaml", "[the cluster's file](../guides/cluster-config.md#the-clusters-file), at most 512 KiB")
@@ -291,8 +294,11 @@ AREA = Area("Configuration", (
           "back gets 422 `undone`. After 504 the change goes on, so give `timeout_ms` room for the gate."),
     Route("POST /api/v1/config/rollback", "operate", "post_config_rollback",
           "Applies an earlier version of this node as a new version.",
-          {200: CONFIG_RESULT}, query=(OLD_VERSION, WHO, WHY, INDEX, FORCE, HEALTHY_WITHIN, TIMEOUT),
-          notes="A version that is not kept gets 404. Otherwise it acts and fails as an apply does."),
+          {200: CONFIG_RESULT},
+          query=(optional("version", INTEGER, OLD_VERSION.meaning),
+                 optional("run", TEXT, "instead of `version`, the `id` of a chaos run: only its pushes are taken back"),
+                 WHO, WHY, INDEX, FORCE, HEALTHY_WITHIN, TIMEOUT),
+          notes=f"A version that is not kept gets 404. {TAKES_MORE} Otherwise it acts and fails as an apply does."),
 
     Route("GET /api/v1/cluster/config", "read", "ask_cluster_config",
           "Shows the cluster's latest version, and how far each node is.",
@@ -333,4 +339,4 @@ AREA = Area("Configuration", (
           "Rolls an earlier version of the cluster out as a new version.",
           {200: CLUSTER_RESULT}, query=(OLD_VERSION, WHO, WHY, INDEX, CLUSTER_FORCE, HEALTHY_WITHIN, WAIT, TIMEOUT),
           notes="Version 0, or a version without a text, takes each node back to its own file. A version that is not "
-          "kept gets 404. Otherwise it acts and fails as an apply does.")))
+          f"kept gets 404. {TAKES_MORE} Otherwise it acts and fails as an apply does.")))

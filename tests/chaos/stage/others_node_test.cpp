@@ -1,5 +1,4 @@
 #include "chaos/stage/audit_file.hpp"
-#include "chaos/stage/config_return.hpp"
 #include "chaos/stage/leave_taking.hpp"
 #include "chaos/stage/line_finder.hpp"
 #include "chaos/stage/link_probe.hpp"
@@ -93,17 +92,6 @@ SCENARIO("a server is recognised by a few requests, and not by those of others")
     CHECK_FALSE(probe_server([&] { return request_counts{{0, ++counts[0]}}; }, ask_elsewhere));
   }
   CHECK(asks <= 6);
-}
-
-SCENARIO("what somebody else has applied while a run went on is not taken back") {
-  const std::string earlier = "node:\n  region: tokyo\n  io_threads: 1\n";
-  const std::string ours = "node:\n  region: tokyo\n  io_threads: 2\n";
-  const std::vector<pushed_config> pushed{{"node.io_threads=2", ours}};
-  CHECK_FALSE(left_in_others_config(ours, earlier, pushed));
-  CHECK(left_in_others_config("node:\n  region: london\n  io_threads: 1\n", earlier, pushed) == "");
-  const auto built_on_ours = left_in_others_config("node:\n  region: london\n  io_threads: 2\n", earlier, pushed);
-  REQUIRE(built_on_ours);
-  CHECK(built_on_ours->find("node.io_threads=2") != std::string::npos);
 }
 
 SCENARIO("only the log of the exchange that is struck can judge a run") {

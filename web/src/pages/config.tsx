@@ -1,4 +1,5 @@
 import type {VNode} from "preact";
+import {useEffect, useRef} from "preact/hooks";
 import {stream} from "../api/stream";
 import type {Table, ViewRequest} from "../api/subscription";
 import type {
@@ -45,7 +46,7 @@ function Running({dashboard, chosen, cluster}: RunningProps): VNode {
   const rows = sources.flatMap(({node, head}) => (head ? [{...head, node}] : []));
   const remarks = (row: ConfigStatus & {node: string}): string =>
     [
-      row.drift && "its file differs, or has errors",
+      row.file_edited && `its file was edited: ${row.drift}`,
       row.trouble,
       latest?.nodes.find(({node}) => node === row.node)?.reason,
       row.after_restart.length > 0 && `${counted(row.after_restart.length, "change")} after a restart`,
@@ -96,8 +97,13 @@ function Differences({node, to, versions}: {node: string; to: Version; versions:
     from ? viewOf("config_diff", node, {from, to: String(to.version)}) : undefined,
   );
   const text = useView<never, ConfigVersionText>(viewOf("config_version", node, {version: String(to.version)}));
+  const card = useRef<HTMLElement>(null);
+  // The history can be longer than the window, and then the chosen version is out of sight.
+  useEffect(() => {
+    if (parameter("version")) card.current?.querySelector("header")?.scrollIntoView({block: "center"});
+  }, [to.version]);
   return (
-    <section class="card">
+    <section class="card" ref={card}>
       <header>
         <h2>
           {versionName(node, to.version)}
@@ -154,7 +160,8 @@ export function ConfigPage({dashboard}: {dashboard: Dashboard}): VNode {
   const node = parameter("node", cluster.head?.version ? "" : dashboard.cluster.node);
   const history = useView<Version>(viewOf("config_history", node));
   const versions = history.rows.sort((a, b) => b.version - a.version);
-  const chosen = versions.find(({version}) => String(version) === parameter("version")) ?? versions[0];
+  const wanted = parameter("version");
+  const chosen = wanted ? versions.find(({version}) => String(version) === wanted) : versions[0];
   return (
     <div class="columns even">
       <div class="stack">
@@ -190,6 +197,11 @@ export function ConfigPage({dashboard}: {dashboard: Dashboard}): VNode {
         </section>
       </div>
       {chosen && <Differences node={node} to={chosen} versions={versions} />}
+      {!chosen && wanted && history.head && (
+        <p class="card empty">
+          {node || "The cluster"} keeps no version {wanted}.
+        </p>
+      )}
     </div>
   );
 }
