@@ -42,6 +42,8 @@ std::string_view state_of(const recorded_step& step, const run_record& record, b
     return "failed";
   if (step.to_us < 0)
     return "running";
+  if (step.is_aborted)
+    return "aborted";
   return has([](const recorded_check& each) { return each.result == finding::skipped; }) ? "skipped" : "done";
 }
 
@@ -50,7 +52,11 @@ void add_steps(const run_record& record, bool is_over, boost::json::object& into
   const auto done =
       static_cast<std::size_t>(std::ranges::count_if(steps, [](const recorded_step& each) { return each.to_us >= 0; }));
   const auto shown = std::min(steps.size(), run_report::steps_max);
-  const auto first = std::min(done - std::min(done, shown / 2), steps.size() - shown);
+  // A failed step matters more than those that have followed it.
+  const auto failed =
+      std::ranges::find(steps, "failed", [&](const auto& step) { return state_of(step, record, is_over); });
+  const auto middle = is_over && failed != steps.end() ? static_cast<std::size_t>(failed - steps.begin()) : done;
+  const auto first = std::min(middle - std::min(middle, shown / 2), steps.size() - shown);
   boost::json::array texts, states;
   for (const auto& step : std::span{steps}.subspan(first, shown)) {
     texts.emplace_back(conf::printable(step.id + ": " + step.does, text_max));

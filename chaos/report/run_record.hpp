@@ -46,6 +46,7 @@ struct recorded_step {
   std::string does;          // in words: "kills tokyo/deribit/alpha/exchange_client", "waits for 5 s"
   std::int64_t from_us = -1; // -1: not begun
   std::int64_t to_us = -1;   // -1: not over
+  bool is_aborted = false;   // the run has ended before the step's time was over
 
   friend bool operator==(const recorded_step&, const recorded_step&) = default;
 };

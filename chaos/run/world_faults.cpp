@@ -101,6 +101,16 @@ world_faults::blow world_faults::carry_out(const fault_order& order) {
   return (this->*found->carry_out)(order);
 }
 
+std::function<void()> world_faults::shared_heal(std::string held, std::function<void()> end) {
+  ++holders_[held];
+  ends_[held].push_back(std::move(end));
+  return [this, held = std::move(held)] {
+    if (--holders_[held] == 0)
+      for (const auto& each : std::exchange(ends_[held], {}))
+        each();
+  };
+}
+
 // -- targets ----------------------------------------------------------------------------------------------------------
 
 std::vector<connection_plan> world_faults::connections_at(const std::string& target) const {
@@ -192,9 +202,9 @@ world_faults::blow world_faults::hold_links(const fault_order& order) {
       if (lanes.empty())
         continue;
       if (const auto http = at->node()->http_of(each.name))
-        done.add_heal(http->hold());
+        done.add_heal(shared_heal("link " + each.name, http->hold()));
       for (auto* link : lanes)
-        done.add_heal(link->hold());
+        done.add_heal(shared_heal("link " + each.name, link->hold()));
       done.hits.push_back(each.name);
     }
   return done;
@@ -207,7 +217,7 @@ world_faults::blow world_faults::darken_dials(const fault_order& order) {
   blow done;
   for (auto* each : nodes_at(order.target)) {
     each->weather().*which = true;
-    done.add(each->name(), [each, which] { each->weather().*which = false; });
+    done.add(each->name(), shared_heal(order.type + each->name(), [each, which] { each->weather().*which = false; }));
   }
   return done;
 }
@@ -219,7 +229,7 @@ world_faults::blow world_faults::freeze_nodes(const fault_order& order) {
   for (auto* each : nodes_at(order.target))
     if (each->node() != nullptr) {
       each->freeze_until(base::time_point::max());
-      done.add(each->name(), [each] { each->freeze_until({}); });
+      done.add(each->name(), shared_heal(order.type + each->name(), [each] { each->freeze_until({}); }));
     }
   return done;
 }
@@ -263,7 +273,7 @@ world_faults::blow world_faults::fail_disks(const fault_order& order) {
   blow done;
   for (auto* each : nodes_at(order.target)) {
     each->fail_writes(error);
-    done.add(each->name(), [each] { each->fail_writes(0); });
+    done.add(each->name(), shared_heal("disk " + each->name(), [each] { each->fail_writes(0); }));
   }
   return done;
 }
@@ -281,11 +291,11 @@ world_faults::blow world_faults::fill_disks(const fault_order& order) {
       if (*lasts)
         each->fail_writes(ENOSPC);
     });
-    done.add(each->name(), [each, lasts] {
-      *lasts = false;
-      each->place_in_cluster().disk_permille = {};
-      each->fail_writes(0);
-    });
+    done.add_heal([lasts] { *lasts = false; });
+    done.add(each->name(), shared_heal("disk " + each->name(), [each] {
+               each->place_in_cluster().disk_permille = {};
+               each->fail_writes(0);
+             }));
   }
   return done;
 }
@@ -329,10 +339,10 @@ world_faults::blow world_faults::drain_nodes(const fault_order& order) {
   for (auto* each : nodes_at(order.target))
     if (each->node() != nullptr && each->node()->member() != nullptr) {
       each->node()->member()->drain(true);
-      done.add(each->name(), [each] {
-        if (each->node() != nullptr)
-          each->node()->member()->drain(false);
-      });
+      done.add(each->name(), shared_heal(order.type + each->name(), [each] {
+                 if (each->node() != nullptr)
+                   each->node()->member()->drain(false);
+               }));
     }
   return done;
 }

@@ -79,6 +79,8 @@ private:
   blow fill_disks(const fault_order& order);
   blow push_configs(const fault_order& order);
 
+  /// Gives a heal that does `end` only if no other fault holds the same thing, so that each lasts its own time.
+  [[nodiscard]] std::function<void()> shared_heal(std::string held, std::function<void()> end);
   [[nodiscard]] std::vector<memory_link*> lanes_to_strike(computer& at, const std::string& connection);
   [[nodiscard]] std::vector<connection_plan> connections_at(const std::string& target) const;
   [[nodiscard]] std::vector<computer*> nodes_at(const std::string& target) const;
@@ -87,6 +89,8 @@ private:
   exchange_desk exchange_;
   base::rng chance_;
   std::map<std::uint64_t, std::pair<std::string, std::function<void()>>> heals_; // of what is under way, by type
+  std::map<std::string, std::vector<std::function<void()>>> ends_;               // by what faults hold
+  std::map<std::string, std::size_t> holders_;                                   // likewise
   std::uint64_t last_id_ = 0;
   std::map<std::string, std::size_t, std::less<>> hits_;
 };

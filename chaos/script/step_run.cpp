@@ -99,8 +99,10 @@ std::int64_t step_run::due_us() const {
 void step_run::close(std::int64_t now_us) {
   if (std::exchange(is_closed_, true))
     return;
-  if (has_begun())
+  if (has_begun()) {
     record_->steps[place_].to_us = now_us - began_us_;
+    record_->steps[place_].is_aborted = !is_over(now_us);
+  }
   for (std::size_t i = 0; i < step_->expects.size(); ++i)
     if (auto& check = record_->checks[first_check_ + i]; check.result == finding::waiting) {
       check.result = finding::skipped;

@@ -69,7 +69,7 @@ CHAOS_RUN_STEP = Object(
     "chaos_run_step", "A step of a chaos script.",
     Field("number", INTEGER, "its place in the script, from 1"),
     Field("text", TEXT, "what it does"),
-    Field("state", TEXT, "`caf-chaos` reports `waiting`, `running`, `done`, `failed` or `skipped`"))
+    Field("state", TEXT, "`caf-chaos` reports `waiting`, `running`, `done`, `failed`, `aborted` or `skipped`"))
 
 CHAOS_RUN = Object(
     "chaos_run", "A run of `caf-chaos`, as of its latest report.", *RUN_IDENTITY,
@@ -77,7 +77,7 @@ CHAOS_RUN = Object(
     Field("state", Words(*REPORTED_STATES, "abandoned"),
           "`abandoned` means that its runner has been silent for 10 s, and no longer holds the node"),
     *RUN_PROGRESS,
-    Field("steps", ListOf(CHAOS_RUN_STEP), "up to 30 steps around the current step"))
+    Field("steps", ListOf(CHAOS_RUN_STEP), "up to 30 steps around the current step, or at the end around the first that failed"))
 
 CHAOS_RUN_LIST = Object(
     "chaos_run_list", "The running and recent chaos runs that a node knows.",
