@@ -1,5 +1,7 @@
 #include "trading/alert_monitor.hpp"
 
+#include "actors/pool/pool_board.hpp"
+#include "actors/pool/state/pool_causes.hpp"
 #include "actors/risk/holder_fence.hpp"
 #include "actors/risk/host_alerts.hpp"
 #include "actors/risk/past_alerts.hpp"
@@ -21,18 +23,40 @@ void add_lost_connections(std::vector<risk::alert_condition>& to, const session:
   for (const auto& connection : board.all())
     if (const auto shown = connection->is_live() ? session::connection_view{} : connection->view();
         shown.has_own_orders)
-      to.push_back({risk::happened::exchange_lost, shown.name,
+      to.push_back({risk::happened::exchange_lost,
+                    shown.name,
                     fmt::format("the connection {} cannot trade at {}{}{}", shown.name, shown.exchange,
                                 shown.closed.text.empty() ? "" : ": ", shown.closed.text),
-                    alert_monitor::exchange_lost_after});
+                    alert_monitor::exchange_lost_after,
+                    true,
+                    {},
+                    fmt::format(". See `cafctl conn show {}`", shown.name)});
+}
+
+/// `pool_degraded` comes as the sockets close, which is before the exchange has said why.
+void add_refused_pools(std::vector<risk::alert_condition>& to, const guard_inputs& inputs) {
+  if (inputs.master->lease.left().epoch == 0)
+    return;
+  inputs.pools->read([&to](const pool::pool_picture& picture) {
+    for (const auto& [name, row] : picture.tables().pools)
+      if (auto refusal = pool::why_refused(picture.tables(), name); !refusal.empty())
+        to.push_back({risk::happened::exchange_lost, name, std::move(refusal)});
+    return true;
+  });
 }
 
 void add_lost_nodes(std::vector<risk::alert_condition>& to, const guard_inputs& inputs) {
   const auto view = inputs.nodes->latest();
   for (const auto& row : view->rows)
     if (row.state == cluster::member_state::down)
-      to.push_back({risk::happened::node_lost, row.about.node, fmt::format("the node {} is down", row.about.node),
-                    alert_monitor::node_lost_after, inputs.master->lease.left().epoch != 0});
+      to.push_back(
+          {risk::happened::node_lost,
+           row.about.node,
+           fmt::format("the node {} is down", row.about.node),
+           alert_monitor::node_lost_after,
+           inputs.master->lease.left().epoch != 0,
+           {},
+           ": start it again soon, since the next loss may stop trading. `cafctl failover ls` shows what has moved"});
 }
 
 /// In a cluster the master tells of them. An alert is raised only once, so it waits until the node is the master.
@@ -97,6 +121,8 @@ void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held,
   add_alerts_of_rules(conditions, inputs, held);
   if (inputs.nodes && inputs.master)
     add_lost_nodes(conditions, inputs);
+  if (inputs.pools && inputs.master)
+    add_refused_pools(conditions, inputs);
   add_wrong_clock(conditions, inputs, now);
   if (const auto step = states_.next(std::move(conditions), now.steady); inputs.tell)
     tell_alerts(step, now, inputs.tell);

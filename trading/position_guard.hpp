@@ -19,6 +19,10 @@ namespace cafnode::orders {
 class order_records;
 } // namespace cafnode::orders
 
+namespace cafnode::pool {
+class pool_board;
+} // namespace cafnode::pool
+
 namespace cafnode::session {
 class board;
 } // namespace cafnode::session
@@ -53,7 +57,8 @@ struct guard_inputs {
   const base::clock_source* clock = nullptr;
   std::shared_ptr<const cluster::cluster_board> nodes{}; // both are null without a cluster
   std::shared_ptr<const cluster::master_board> master{};
-  std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; may be null
+  std::shared_ptr<orders::order_records> notes{};  // of the node's own journal; may be null
+  std::shared_ptr<const pool::pool_board> pools{}; // null without a cluster
 };
 
 /// Watches the loss limits and the exits, and works on the targets that the rules give to this node. It also books

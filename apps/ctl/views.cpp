@@ -184,7 +184,8 @@ std::string status_text(received<api::node_status> status, received<api::connect
                                 status.node().pid(), status.node().version());
   for (const auto each : status.why())
     out += tinted(wrapped("             " + text_of(each), 13, how), tint::warn, how) + "\n";
-  out += fmt::format("connections  {} of {} live\n", status.connections().live(), status.connections().total());
+  out += fmt::format("connections  {} of {} live{}\n", status.connections().live(), status.connections().total(),
+                     status.cluster().is_null() ? "" : ", at this node");
   out +=
       fmt::format("heartbeats   {} asked, {} answered, {}\n", status.heartbeats().asked(),
                   status.heartbeats().answered(), tinted(fmt::format("{} missed", missed), alarm_if(missed > 0), how));

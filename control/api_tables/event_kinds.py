@@ -150,7 +150,8 @@ STRATEGIES = (
           optional("orders_cancelled", INTEGER, "always 0"), REPLAYED),
     Event({"margin_low": "An account's maintenance margin is over half of its equity, or a mark price is within 5 % of "
                          "liquidation. `subject` is the account.",
-           "exchange_lost": "A trading connection outside the pools has not been live for 30 s. `subject` is its name.",
+           "exchange_lost": "A trading connection outside the pools has not been live for 30 s, or the exchange "
+                            "refuses a pool's login. `subject` is the connection or the pool.",
            "key_unheld": "Nobody has held an exclusive key for 5 s. `subject` is `key:NAME`. The master tells of it.",
            "node_lost": "The node `subject` has been down for a minute. The master tells of it."}),
     Event({"state_unconfirmed": "The state is [from the past](../concepts/orders.md#state-from-the-past). The halt or "

@@ -1,6 +1,7 @@
 #include "control/pools/pool_summary.hpp"
 
 #include "actors/pool/plan/node_selector.hpp"
+#include "actors/pool/state/pool_causes.hpp"
 #include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
 #include "runtime/observe/timestamp.hpp"
@@ -97,6 +98,9 @@ std::vector<foreseen_loss> losses_of(const pool::pool_picture& picture, const po
 
 std::vector<std::string> troubles_of(const pool::pool_picture& picture, const pool::pool_spec& pool) {
   auto all = hedge_troubles(picture, pool);
+  const auto refusal = pool::why_refused(picture.tables(), pool.name);
+  if (!refusal.empty())
+    all.push_back(refusal);
   std::map<std::string, bool> has_node;
   for (const auto& [name, node] : picture.tables().nodes) {
     if (!node.has_lapsed)
@@ -113,7 +117,7 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
     if (each.connections != 0 && each.row.said.is_draining && nodes.best() == nullptr)
       all.push_back(fmt::format("what {} has stays there, as {}", each.node, nodes.why_nobody()));
   for (const auto& each : nodes.all())
-    if (each.setback != nullptr)
+    if (each.setback != nullptr && refusal.empty()) // a refused key fails at every node
       all.push_back(fmt::format("{} is the last resort for now: {}", each.node, each.setback->why));
   for (const auto& [name, sight] : picture.seen.nodes)
     if (const auto* said = pool::row_of(sight.proxies, pool.name); said != nullptr && said->is_banned)

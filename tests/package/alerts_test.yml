@@ -14,7 +14,9 @@ tests:
         alertname: CafNodeUnreachable
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: critical}
-            exp_annotations: {summary: "a cannot be scraped."}
+            exp_annotations:
+              summary: "a cannot be scraped."
+              runbook: guides/operations.md#a-node-is-down
   - interval: 1m
     input_series:
       - series: caf_node_master_known{job="caf-node",instance="a"}
@@ -25,7 +27,9 @@ tests:
         alertname: CafNodeNoMaster
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: critical}
-            exp_annotations: {summary: "a knows no master, and places no orders."}
+            exp_annotations:
+              summary: "a knows no master, and places no orders."
+              runbook: guides/operations.md#no-master
   - interval: 1m
     input_series:
       - series: caf_node_role{job="caf-node",instance="a",role="MASTER"}
@@ -38,7 +42,9 @@ tests:
         alertname: CafNodeSeveralMasters
         exp_alerts:
           - exp_labels: {job: caf-node, severity: critical}
-            exp_annotations: {summary: "caf-node has several masters: it has split into separate clusters."}
+            exp_annotations:
+              summary: "caf-node has several masters: it has split into separate clusters."
+              runbook: guides/operations.md#no-master
   - interval: 1m
     input_series:
       - series: caf_node_cluster_nodes{job="caf-node",instance="a",state="down"}
@@ -51,7 +57,9 @@ tests:
         alertname: CafNodePeerDown
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, state: down, severity: warning}
-            exp_annotations: {summary: "a sees a node down."}
+            exp_annotations:
+              summary: "a sees a node down."
+              runbook: guides/operations.md#a-node-is-down
   - interval: 1m
     input_series:
       - series: caf_node_cluster_config_version{job="caf-node",instance="a"}
@@ -64,7 +72,9 @@ tests:
         alertname: CafNodeConfigSkew
         exp_alerts:
           - exp_labels: {job: caf-node, severity: warning}
-            exp_annotations: {summary: "The nodes of caf-node run different versions of the configuration."}
+            exp_annotations:
+              summary: "The nodes of caf-node run different versions of the configuration."
+              runbook: guides/operations.md#pools
   - interval: 1m
     input_series:
       - series: caf_node_cluster_config_in_sync{job="caf-node",instance="a"}
@@ -75,7 +85,9 @@ tests:
         alertname: CafNodeConfigOutOfSync
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a does not run the cluster's configuration."}
+            exp_annotations:
+              summary: "a does not run the cluster's configuration."
+              runbook: guides/operations.md#pools
   - interval: 1m
     input_series:
       - series: caf_node_config_rejects_total{job="caf-node",instance="a"}
@@ -86,7 +98,9 @@ tests:
         alertname: CafNodeConfigRejected
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a rejected or rolled back a configuration."}
+            exp_annotations:
+              summary: "a rejected or rolled back a configuration."
+              runbook: guides/operations.md#pools
   - interval: 1m
     input_series:
       - series: caf_node_journal_ready{job="caf-node",instance="a"}
@@ -97,7 +111,9 @@ tests:
         alertname: CafNodeJournalFailing
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: critical}
-            exp_annotations: {summary: "a cannot write its journal, and accepts no order."}
+            exp_annotations:
+              summary: "a cannot write its journal, and accepts no order."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_orders{job="caf-node",instance="a",state="in_doubt"}
@@ -110,7 +126,9 @@ tests:
         alertname: CafNodeOrdersInDoubt
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, state: in_doubt, severity: critical}
-            exp_annotations: {summary: "a has orders in doubt: reconciliation is stuck."}
+            exp_annotations:
+              summary: "a has orders in doubt: reconciliation is stuck."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_connections{job="caf-node",instance="a",exchange="x",phase="live"}
@@ -125,7 +143,9 @@ tests:
         alertname: CafNodeConnectionDown
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: x, severity: critical}
-            exp_annotations: {summary: "A connection of a to x is not recovering."}
+            exp_annotations:
+              summary: "A connection of a to x is not recovering."
+              runbook: guides/operations.md#connections
   - interval: 1m
     input_series:
       - series: caf_node_pool_connections{job="caf-node",instance="a",pool="p",state="failed"}
@@ -138,7 +158,9 @@ tests:
         alertname: CafNodePoolDegraded
         exp_alerts:
           - exp_labels: {job: caf-node, pool: p, severity: critical}
-            exp_annotations: {summary: "The pool p has failed connections."}
+            exp_annotations:
+              summary: "The pool p has failed connections."
+              runbook: guides/operations.md#pools
   - interval: 1m
     input_series:
       - series: caf_node_pool_hedge_stuck{job="caf-node",instance="a",pool="quotes",instrument="BTCUSDT"}
@@ -149,7 +171,9 @@ tests:
         alertname: CafNodeHedgeStuck
         exp_alerts:
           - exp_labels: {job: caf-node, pool: quotes, instrument: BTCUSDT, severity: critical}
-            exp_annotations: {summary: "Fills of BTCUSDT in quotes are not hedged."}
+            exp_annotations:
+              summary: "Fills of BTCUSDT in quotes are not hedged."
+              runbook: concepts/hedging.md
   - interval: 1m
     input_series:
       - series: caf_node_pool_cancels_overdue{job="caf-node",instance="a",pool="quotes"}
@@ -160,7 +184,9 @@ tests:
         alertname: CafNodeCancelOverdue
         exp_alerts:
           - exp_labels: {job: caf-node, pool: quotes, severity: critical}
-            exp_annotations: {summary: "Unwanted orders of quotes may still trade."}
+            exp_annotations:
+              summary: "Unwanted orders of quotes may still trade."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_halts{job="caf-node",instance="a"}
@@ -173,7 +199,9 @@ tests:
         alertname: CafNodeTradingHalted
         exp_alerts:
           - exp_labels: {job: caf-node, severity: warning}
-            exp_annotations: {summary: "Trading is halted in caf-node."}
+            exp_annotations:
+              summary: "Trading is halted in caf-node."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_positions_restricted{job="caf-node",instance="a"}
@@ -184,7 +212,9 @@ tests:
         alertname: CafNodePositionUncertain
         exp_alerts:
           - exp_labels: {job: caf-node, severity: critical}
-            exp_annotations: {summary: "A position in caf-node is uncertain, and reduce-only until it is set."}
+            exp_annotations:
+              summary: "A position in caf-node is uncertain, and reduce-only until it is set."
+              runbook: guides/operations.md#connections
   - interval: 1m
     input_series:
       - series: caf_node_frame_faults_total{job="caf-node",instance="a"}
@@ -195,7 +225,9 @@ tests:
         alertname: CafNodeUnreadableFrames
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "The exchange sends a what this version cannot read."}
+            exp_annotations:
+              summary: "The exchange sends a what this version cannot read."
+              runbook: guides/operations.md#the-process
   - interval: 1m
     input_series:
       - series: caf_node_supervisor_restarts_total{job="caf-node",instance="a"}
@@ -206,7 +238,9 @@ tests:
         alertname: CafNodeRestartStorm
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "Actors of a keep restarting."}
+            exp_annotations:
+              summary: "Actors of a keep restarting."
+              runbook: guides/operations.md#the-process
   - interval: 1m
     input_series:
       - series: caf_node_zombies{job="caf-node",instance="a"}
@@ -219,7 +253,9 @@ tests:
         alertname: CafNodeActorStuck
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "An actor of a is stuck or keeps failing."}
+            exp_annotations:
+              summary: "An actor of a is stuck or keeps failing."
+              runbook: guides/operations.md#the-process
   - interval: 1m
     input_series:
       - series: caf_node_heartbeats_missed_total{job="caf-node",instance="a"}
@@ -232,7 +268,9 @@ tests:
         alertname: CafNodeHostStalls
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a misses heartbeats or loses its lease: the host stalls."}
+            exp_annotations:
+              summary: "a misses heartbeats or loses its lease: the host stalls."
+              runbook: guides/operations.md#no-master
   - interval: 1m
     input_series:
       - series: caf_node_member_disk_usage_ratio{job="caf-node",instance="a",member="m"}
@@ -243,7 +281,9 @@ tests:
         alertname: CafNodeDiskFilling
         exp_alerts:
           - exp_labels: {job: caf-node, member: m, severity: warning}
-            exp_annotations: {summary: "The state disk of m is nearly full."}
+            exp_annotations:
+              summary: "The state disk of m is nearly full."
+              runbook: guides/history.md#a-disk-that-fills
   - interval: 1m
     input_series:
       - series: caf_node_disk_filling{job="caf-node",instance="a"}
@@ -256,13 +296,17 @@ tests:
         alertname: CafNodeDiskShort
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "The state disk of a is short of room."}
+            exp_annotations:
+              summary: "The state disk of a is short of room."
+              runbook: guides/history.md#a-disk-that-fills
       - {eval_time: 1m, alertname: CafNodeClockWrong}
       - eval_time: 2m
         alertname: CafNodeClockWrong
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "The clock of a is over a minute off the exchange's."}
+            exp_annotations:
+              summary: "The clock of a is over a minute off the exchange's."
+              runbook: guides/operations.md#a-wrong-clock
   - interval: 1m
     input_series:
       - series: process_open_fds{job="caf-node",instance="a"}
@@ -281,7 +325,9 @@ tests:
         alertname: CafNodeOutOfFiles
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a nears its limit of open files."}
+            exp_annotations:
+              summary: "a nears its limit of open files."
+              runbook: guides/operations.md#the-process
   - interval: 1m
     input_series:
       - series: caf_node_log_lines_dropped_total{job="caf-node",instance="a"}
@@ -292,7 +338,9 @@ tests:
         alertname: CafNodeLogIncomplete
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a drops lines of its log."}
+            exp_annotations:
+              summary: "a drops lines of its log."
+              runbook: guides/monitoring.md#logs
   - interval: 1m
     input_series:
       - series: caf_node_history_failing{job="caf-node",instance="a"}
@@ -303,7 +351,9 @@ tests:
         alertname: CafNodeHistoryFailing
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a cannot write its history. Its log says why."}
+            exp_annotations:
+              summary: "a cannot write its history. Its log says why."
+              runbook: guides/history.md#a-disk-that-fills
   - interval: 1m
     input_series:
       - series: caf_node_chaos_active_faults{job="caf-node",instance="a"}
@@ -314,7 +364,9 @@ tests:
         alertname: CafNodeChaosActive
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "Injected faults have been active on a for 15 minutes."}
+            exp_annotations:
+              summary: "Injected faults have been active on a for 15 minutes."
+              runbook: guides/chaos.md#ending-a-run
   - interval: 1m
     input_series:
       - series: caf_node_egress_serving{job="caf-node",instance="a",exchange="deribit",group="default"}
@@ -325,7 +377,9 @@ tests:
         alertname: CafNodeNoProxy
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: deribit, group: default, severity: critical}
-            exp_annotations: {summary: "The proxy group default of a cannot serve."}
+            exp_annotations:
+              summary: "The proxy group default of a cannot serve."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_proxies{job="caf-node",instance="a",exchange="deribit",group="default",state="banned"}
@@ -336,7 +390,9 @@ tests:
         alertname: CafNodeProxyBanned
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: critical}
-            exp_annotations: {summary: "deribit bans or refuses an address of a."}
+            exp_annotations:
+              summary: "deribit bans or refuses an address of a."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_proxies{job="caf-node",instance="a",exchange="deribit",group="default",state="refused"}
@@ -347,7 +403,9 @@ tests:
         alertname: CafNodeProxyBanned
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: critical}
-            exp_annotations: {summary: "deribit bans or refuses an address of a."}
+            exp_annotations:
+              summary: "deribit bans or refuses an address of a."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_logins_refused{job="caf-node",instance="a",exchange="deribit",group="default"}
@@ -358,7 +416,9 @@ tests:
         alertname: CafNodeProxyKeyRefused
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: deribit, severity: warning}
-            exp_annotations: {summary: "deribit refuses a key through a proxy of a."}
+            exp_annotations:
+              summary: "deribit refuses a key through a proxy of a."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_connections{job="caf-node",instance="a",group="default",role="backup"}
@@ -369,7 +429,9 @@ tests:
         alertname: CafNodeOnBackupProxies
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, group: default, severity: warning}
-            exp_annotations: {summary: "a uses backup proxies of the group default."}
+            exp_annotations:
+              summary: "a uses backup proxies of the group default."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_proxy_budget_used_ratio{job="caf-node",instance="a",proxy="p1"}
@@ -380,7 +442,9 @@ tests:
         alertname: CafNodeProxyBudgetLow
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, proxy: p1, severity: warning}
-            exp_annotations: {summary: "a has nearly spent its budget at the proxy p1."}
+            exp_annotations:
+              summary: "a has nearly spent its budget at the proxy p1."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_list_failing{job="caf-node",instance="a",group="default"}
@@ -391,7 +455,9 @@ tests:
         alertname: CafNodeProxyListFailing
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a cannot read a list of proxies."}
+            exp_annotations:
+              summary: "a cannot read a list of proxies."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_egress_file_failing{job="caf-node",instance="a"}
@@ -402,7 +468,9 @@ tests:
         alertname: CafNodeProxyListFailing
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
-            exp_annotations: {summary: "a cannot read a list of proxies."}
+            exp_annotations:
+              summary: "a cannot read a list of proxies."
+              runbook: guides/egress.md
   - interval: 1m
     input_series:
       - series: caf_node_limit_used_ratio{job="caf-node",scope="key:k",limit="loss"}
@@ -413,7 +481,9 @@ tests:
         alertname: CafNodeLossLimitNear
         exp_alerts:
           - exp_labels: {job: caf-node, scope: "key:k", severity: warning}
-            exp_annotations: {summary: "key:k has used over 80 % of its loss limit."}
+            exp_annotations:
+              summary: "key:k has used over 80 % of its loss limit."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_limit_used_ratio{job="caf-node",scope="key:k",limit="loss"}
@@ -424,7 +494,9 @@ tests:
         alertname: CafNodeLossLimitReached
         exp_alerts:
           - exp_labels: {job: caf-node, scope: "key:k", severity: critical}
-            exp_annotations: {summary: "key:k has reached its loss limit."}
+            exp_annotations:
+              summary: "key:k has reached its loss limit."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_margin_used_ratio{job="caf-node",account="x/main",margin="maintenance"}
@@ -435,7 +507,9 @@ tests:
         alertname: CafNodeMarginLow
         exp_alerts:
           - exp_labels: {job: caf-node, account: x/main, severity: critical}
-            exp_annotations: {summary: "The maintenance margin of x/main is over half of its equity."}
+            exp_annotations:
+              summary: "The maintenance margin of x/main is over half of its equity."
+              runbook: guides/losses.md#flatten
   - interval: 1m
     input_series:
       - series: caf_node_liquidation_distance_ratio{job="caf-node",account="x/main",instrument="BTCUSDT"}
@@ -446,7 +520,9 @@ tests:
         alertname: CafNodeLiquidationNear
         exp_alerts:
           - exp_labels: {job: caf-node, account: x/main, instrument: BTCUSDT, severity: critical}
-            exp_annotations: {summary: "BTCUSDT of x/main is within 5 % of liquidation."}
+            exp_annotations:
+              summary: "BTCUSDT of x/main is within 5 % of liquidation."
+              runbook: guides/losses.md#flatten
   - interval: 1m
     input_series:
       - series: caf_node_position_unprotected_ratio{job="caf-node",scope="key:k",instrument="BTCUSDT"}
@@ -459,7 +535,9 @@ tests:
         alertname: CafNodeStopMissing
         exp_alerts:
           - exp_labels: {job: caf-node, scope: "key:k", instrument: BTCUSDT, severity: warning}
-            exp_annotations: {summary: "Stops no longer cover BTCUSDT of key:k."}
+            exp_annotations:
+              summary: "Stops no longer cover BTCUSDT of key:k."
+              runbook: guides/operations.md#orders
   - interval: 1m
     input_series:
       - series: caf_node_rate_budget_used_ratio{job="caf-node",instance="a",exchange="x"}
@@ -470,7 +548,9 @@ tests:
         alertname: CafNodeRateBudgetSpent
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, exchange: x, severity: warning}
-            exp_annotations: {summary: "a has nearly spent its rate budget at x."}
+            exp_annotations:
+              summary: "a has nearly spent its rate budget at x."
+              runbook: guides/operations.md#connections
   - interval: 1m
     input_series:
       - series: caf_node_order_refusals_total{job="caf-node",reason="no_funds"}
@@ -483,4 +563,19 @@ tests:
         alertname: CafNodeOrdersRefused
         exp_alerts:
           - exp_labels: {job: caf-node, reason: no_funds, severity: warning}
-            exp_annotations: {summary: "Orders in caf-node keep being refused: no_funds."}
+            exp_annotations:
+              summary: "Orders in caf-node keep being refused: no_funds."
+              runbook: guides/operations.md#orders
+  - interval: 1m
+    input_series:
+      - series: caf_node_strategy_leases{job="caf-node",instance="a"}
+        values: 0 0 0 1 0x5
+    alert_rule_test:
+      - {eval_time: 2m, alertname: CafNodeStrategiesGone}
+      - eval_time: 5m
+        alertname: CafNodeStrategiesGone
+        exp_alerts:
+          - exp_labels: {job: caf-node, severity: warning}
+            exp_annotations:
+              summary: "No strategy is left in caf-node."
+              runbook: guides/operations.md#orders

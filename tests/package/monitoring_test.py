@@ -34,6 +34,11 @@ def promtool(*words):
 
 
 def rules():
+    links = re.findall(r"runbook: ([\w/.-]+)#?(.*)", RULES.read_text())
+    expect(len(links) == RULES.read_text().count("- alert:"), "a rule names no part of the manual")
+    for page, anchor in links:
+        titles = re.findall(r"^#+ (.*)", (ROOT / "docs" / page).read_text(), re.MULTILINE)
+        expect(not anchor or anchor in [each.lower().replace(" ", "-") for each in titles], f"no {page}#{anchor}")
     if not shutil.which("promtool"):
         print("there is no promtool; scripts/setup.sh --full installs it")
         sys.exit(SKIPPED)

@@ -6,6 +6,7 @@
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
+#include "actors/pool/state/pool_causes.hpp"
 #include "actors/pool/state/reserve_book.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
@@ -263,6 +264,8 @@ void pool_state::take(const command::grade& what) {
     else
       obstacle = fmt::format(", but {} can send no order: {}", name, row.said.trouble);
   }
+  if (const auto cause = is_well ? "" : why_not_live(is_, what.pool); !cause.empty())
+    obstacle += fmt::format("; {}. See `cafctl pool show {}`", cause, what.pool);
   tell(is_well ? happened::recovered : happened::degraded, what.pool,
        fmt::format("{} of {} connections are live{}", live, total, obstacle),
        event_fields::pool_degraded{
