@@ -52,6 +52,7 @@ class order_records;
 namespace cafnode::control {
 
 struct dashboard_inputs;
+class failover_board;
 
 /// How far the node is in its own life.
 enum class node_stage : std::uint8_t { starting, serving, draining };
@@ -114,6 +115,7 @@ struct node_views {
 
   /// See trading::strategy_pools. May be empty.
   std::function<std::vector<std::string>()> strategy_pools = {};
+  std::shared_ptr<failover_board> failovers = {}; // null: the node is in no cluster
 };
 
 } // namespace cafnode::control

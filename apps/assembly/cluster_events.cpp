@@ -3,6 +3,7 @@
 #include "actors/pool/state/pool_news.hpp"
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/role_event.hpp"
+#include "control/failovers/failover_board.hpp"
 #include "control/rollout/event_kinds.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -27,13 +28,21 @@ observe::level level_of_pool_event(std::string_view name) {
 } // namespace
 
 cluster_events::cluster_events(const base::clock_source& clock, const cluster_parts& parts)
-    : clock_{&clock}, publish_{parts.publish}, alert_{parts.alert}, on_log_failure_{parts.on_log_failure} {}
+    : clock_{&clock},
+      publish_{parts.publish},
+      alert_{parts.alert},
+      on_log_failure_{parts.on_log_failure},
+      failovers_{parts.failovers} {}
 
 void cluster_events::on_member(const cluster::member_row& row, std::optional<cluster::member_state> before) const {
   auto happened = control::to_event(row, before, clock_->now());
   const bool is_expected = !before || is_heard(row.state) || row.state == cluster::member_state::left;
   member_log.write(is_expected ? observe::level::info : observe::level::warn, "a node has changed: " + happened.cause,
                    {observe::kv("member", row.about.node), observe::kv("to", word_of(row.state))});
+  if (failovers_)
+    failovers_->tell([&](control::failover_book& book) {
+      book.see_node(row.about.node, row.about.life.id, row.state, happened.cause, happened.at);
+    });
   publish_(std::move(happened));
 }
 
@@ -44,6 +53,10 @@ void cluster_events::on_role(const consensus::log_status& now, consensus::node_r
   else
     master_log.info("this node is " + std::string{word_of(now.role)} + ": " + happened.cause,
                     {observe::kv("epoch", now.term)});
+  if (failovers_)
+    failovers_->tell([&](control::failover_book& book) {
+      book.see_master(now.master, is_takeover ? &*now.won : nullptr, happened.at);
+    });
   publish_(std::move(happened));
 }
 
@@ -63,6 +76,8 @@ void cluster_events::on_pool(observe::event happened, bool is_alert) const {
   auto fields = happened.fields;
   fields.insert(fields.begin(), {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   pool_log.write(level_of_pool_event(happened.kind), happened.kind, std::move(fields));
+  if (failovers_)
+    failovers_->tell([&happened](control::failover_book& book) { book.see_pool_event(happened); });
   if (!alert_ || !is_alert)
     return publish_(std::move(happened));
   publish_(happened);

@@ -22,6 +22,7 @@ private:
   std::function<void(observe::event)> publish_;
   std::function<void(const observe::event&)> alert_;
   std::function<void(const std::string&)> on_log_failure_;
+  std::shared_ptr<control::failover_board> failovers_; // null: none are recorded
 };
 
 } // namespace cafnode::node

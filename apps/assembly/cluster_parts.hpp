@@ -17,6 +17,10 @@ namespace cafnode::conf {
 struct loaded;
 }
 
+namespace cafnode::control {
+class failover_board;
+} // namespace cafnode::control
+
 namespace cafnode::node {
 
 /// Why a node cannot join its cluster.
@@ -67,6 +71,7 @@ struct cluster_parts {
   bool runs_pools = true;
   std::optional<rollout_parts> rollout{};
   std::optional<checkpoint_sizes> checkpoints{};
+  std::shared_ptr<control::failover_board> failovers{};
 };
 
 } // namespace cafnode::node

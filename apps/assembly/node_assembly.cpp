@@ -7,6 +7,7 @@
 #include "apps/assembly/gateway_parts.hpp"
 #include "apps/assembly/service_tree.hpp"
 #include "control/cluster/log_settings.hpp"
+#include "control/failovers/failover_recorder.hpp"
 #include "control/push/tuning_plan.hpp"
 #include "control/rollout/service.hpp"
 #include "gateway/gateway_context.hpp"
@@ -159,7 +160,7 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   guard_ = std::make_shared<trading::position_guard>(
       system,
       trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_, std::move(parts.tell),
-                            depot_.board, depot_.clock, boards_.nodes, boards_.master, depot_.records});
+                            depot_.board, depot_.clock, boards_.nodes, boards_.master, depot_.records, boards_.pools});
   depot_.risk->accounts().set_source([known = std::weak_ptr{accounts}](const risk::account_query& query) {
     const auto service = known.lock();
     return service ? service->view(query) : risk::account_view{};
@@ -240,6 +241,10 @@ base::result<cluster::cluster_log*, join_fault> assembled_node::join(cluster_par
   }
   if (parts.rollout)
     agent.tenants.push_back(wiring.rollouts(*ports.log, *aside_, config_, *depot_.clock));
+  if (parts.failovers)
+    agent.tenants.push_back(control::failover_recorder_child(
+        *aside_, {parts.failovers, boards_.pools, std::bind_front(&cluster::cluster_log::ask, ports.log),
+                  std::bind_front(&cluster::cluster_log::watch, ports.log)}));
   cluster_root_ = cluster::start_agent(system_, *aside_, *ports.log_home, std::move(agent), parts.tree_events);
   egress_->use_log(*ports.log, boards_.nodes); // nodes that share proxies divide their budgets there
   return ports.log;

@@ -8,7 +8,7 @@ cafnode_module(ctl
           all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
           position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp ui_command.hpp
           strategy_commands.hpp strategy_views.hpp cluster_config_views.hpp rollout_watch.hpp
-          cluster_schema.hpp address_list.hpp alarm_commands.hpp
+          cluster_schema.hpp address_list.hpp alarm_commands.hpp failover_command.hpp
           account_views.hpp ${ctl_headers} actor_lookup.hpp received.hpp cluster_upgrade.hpp restart_steps.hpp
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
@@ -17,7 +17,7 @@ cafnode_module(ctl
           order_views.cpp output.cpp
           position_commands.cpp position_views.cpp show.cpp tls_commands.cpp tls_inspect.cpp tree.cpp views.cpp
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
-          cluster_upgrade.cpp restart_steps.cpp
+          cluster_upgrade.cpp restart_steps.cpp failover_command.cpp
     rolling_restart.cpp words.cpp cancel_all_command.cpp ui_command.cpp strategy_commands.cpp strategy_views.cpp
           cluster_config_views.cpp rollout_watch.cpp cluster_schema.cpp address_list.cpp alarm_commands.cpp
           account_views.cpp ${ctl_sources} actor_lookup.cpp received.cpp

@@ -92,6 +92,7 @@ void add_nodes(CLI::App& app, line& said);
 void add_pools(CLI::App& app, line& said);
 void add_topology(CLI::App& app, line& said);
 void add_master(CLI::App& app, line& said);
+void add_failovers(CLI::App& app, line& said);
 void add_log(CLI::App& app, line& said);
 
 /// `alarm ack`.

@@ -314,6 +314,7 @@ int run(int count, char** words) {
   add_topology(app, said);
   add_egress(app, said);
   add_master(app, said);
+  add_failovers(app, said);
   add_log(app, said);
   add_backup(app, said);
   add_instruments(app, said);

@@ -1,3 +1,4 @@
+#include "apps/ctl/failover_command.hpp"
 #include "apps/ctl/line.hpp"
 
 #include <CLI/CLI.hpp>
@@ -19,6 +20,15 @@ void add_master(CLI::App& app, line& said) {
       [](const line& with) { return transfer_master(with.chosen, with.name); }, said)
       ->add_option("NODE", said.name, "The new master, a voter; by default the node with the role HEDGE")
       ->check(check_text);
+}
+
+void add_failovers(CLI::App& app, line& said) {
+  CLI::App* failover =
+      add_group(app, "failover", "Failovers: what the cluster did when it lost a node or a connection");
+  add_watch(*add(
+                *failover, "ls", "List the latest failovers, with their causes, steps and times",
+                [](const line& with) { return list_failovers(with.chosen); }, said),
+            said);
 }
 
 void add_log(CLI::App& app, line& said) {

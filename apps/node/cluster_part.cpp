@@ -71,6 +71,7 @@ public:
     parts.on_log_failure = [end = inputs_.end_node](const std::string&) { end(); };
     parts.tree_events = inputs_.sight->told;
     parts.rollout = rollout_parts_of(inputs_);
+    parts.failovers = inputs_.sight->views.failovers;
     const auto joined = inputs_.core->join(std::move(parts));
     if (!joined)
       return base::failure{

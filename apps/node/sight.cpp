@@ -8,6 +8,7 @@
 #include "apps/node/machine_watch.hpp"
 #include "control/cluster/cluster_metrics.hpp"
 #include "control/egress/egress_metrics.hpp"
+#include "control/failovers/failover_board.hpp"
 #include "control/pools/pool_metrics.hpp"
 #include "control/readiness.hpp"
 #include "control/telemetry/board_metrics.hpp"
@@ -92,6 +93,7 @@ void node_sight::look_at(const std::shared_ptr<const cluster::cluster_board>& no
                          const std::shared_ptr<const cluster::master_board>& master) {
   views.master = master;
   views.cluster = nodes;
+  views.failovers = std::make_shared<control::failover_board>(views.facts.name);
   views.pools = pools = std::make_shared<pool::pool_board>();
   views.metrics_text = [this, nodes, master, render = std::move(views.metrics_text)] {
     control::renew_cluster_metrics(metrics, *nodes);

@@ -62,9 +62,9 @@ std::vector<std::string> planned_services(const script_stage& stage, std::string
   if (stage.pool)
     paths.push_back(fmt::format("{}/{}", region, conf::word_of(stage.venue)));
   if (stage.nodes > 1)
-    paths.insert(paths.end(), {"cluster", "cluster/agent", "cluster/config", "cluster/log", "cluster/pools",
-                               "cluster/pools/keeper", "cluster/pools/placement", "cluster/pools/placement/controller",
-                               "cluster/pools/sessions", "egress/shares"});
+    paths.insert(paths.end(), {"cluster", "cluster/agent", "cluster/config", "cluster/failovers", "cluster/log",
+                               "cluster/pools", "cluster/pools/keeper", "cluster/pools/placement",
+                               "cluster/pools/placement/controller", "cluster/pools/sessions", "egress/shares"});
   paths.insert(paths.end(),
                {"egress", "egress/checker", "egress/supplier", "services", "services/config_keeper", "services/gateway",
                 "services/gateway/connections", "services/gateway/order_dispatcher", "services/gateway/server",

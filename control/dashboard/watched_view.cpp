@@ -26,6 +26,7 @@ constexpr std::array view_kinds{
     view_kind{"node", "/api/v1/dashboard/node"},
     view_kind{"history", "/api/v1/dashboard/history"},
     view_kind{"master", "/api/v1/master"},
+    view_kind{"failovers", "/api/v1/failovers", "failovers", {"number", "node"}},
     view_kind{"tree", "/api/v1/tree", "rows", {"path"}},
     view_kind{"tree_outline", "/api/v1/dashboard/tree", "rows", {"path"}},
     view_kind{"actor", "/api/v1/tree/show"},

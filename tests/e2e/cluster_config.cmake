@@ -11,3 +11,6 @@ set_tests_properties(cluster_config.one_push_reaches_all_nodes cluster_config.re
 add_test(NAME config_set COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/config_set.py"
                                  --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(config_set PROPERTIES LABELS e2e TIMEOUT 180)
+add_test(NAME failover_record COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/failover_record.py"
+                                      --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(failover_record PROPERTIES LABELS "e2e;full" TIMEOUT 300)

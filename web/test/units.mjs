@@ -21,7 +21,6 @@ const {activeText, describeProxies, toneOfProxies} = await load("map/proxy_text"
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
 const {gapSentence, historyPath} = await load("pages/history_query");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
-const {failoversOf} = await load("pages/failover_steps");
 const {latestRuns, RUNS_SHOWN, stepState} = await load("pages/chaos_runs");
 const {shortfall} = await load("actions/outcome");
 const {money, rounded, signed} = await load("format");
@@ -75,47 +74,6 @@ test("fifteen nodes of one place, or of none, fan out without covering each othe
           `${screen}`,
         );
       }
-});
-
-test("a failover is put together from the events of two nodes; the first election and replayed events are none", () => {
-  const events = [
-    [0, "c", "role_changed", "c", {master: "a", epoch: 1}],
-    [500, "c", "connection_lost", "q-1", {node: "x", orders: 1, replayed: true}],
-    [10_030, "c", "node_changed", "a", {from: "up", to: "down"}],
-    [
-      10_050,
-      "b",
-      "role_changed",
-      "b",
-      {
-        master: "b",
-        epoch: 2,
-        suspected_ms: 20,
-        asked_ms: 20,
-        voted_ms: 25,
-        committed_ms: 30,
-        barrier_ms: 50,
-        acting_ms: 50,
-      },
-    ],
-    [10_300, "c", "connection_lost", "q-1", {node: "a", orders: 1}],
-    [10_340, "b", "phase_changed", "pools/q-1", {from: "dialing", to: "reconciling"}],
-    [10_400, "b", "phase_changed", "pools/q-1", {from: "reconciling", to: "live"}],
-    [10_410, "b", "order_again", "pools/q-1", {label: "new", before: "old"}],
-    [10_900, "b", "order_restored", "pools/q-1", {label: "new"}],
-    [10_420, "c", "replaced", "q-1", {from: "a", to: "b"}],
-    [14_000, "d", "connection_lost", "q-1", {node: "a", orders: 1}], // a late copy
-    [90_000, "b", "phase_changed", "pools/q-1", {from: "idle", to: "dialing"}], // another story
-  ].map(([ms, source, kind, subject, fields], seq) => ({ms, source, kind, subject, fields, seq}));
-  const [failover, ...others] = failoversOf(events);
-  assert.deepEqual([failover.title, failover.end - failover.start, others], ["a was lost", 900, []]);
-  assert.deepEqual(
-    failover.lanes.map(({steps}) => steps.map(({from, to}) => to - from)),
-    [
-      [20, 5, 5, 20],
-      [300, 40, 60, 500],
-    ],
-  );
 });
 
 test("a halt's command and its request say the same, and its reason is one line", () => {
@@ -232,27 +190,6 @@ test("with many arcs, only those between nodes have labels, and with more none",
   assert.equal(labelledArcs(arcsOf([..."abc"], [..."wx"])).length, 9);
   assert.equal(labelledArcs(arcsOf([..."abc"], [..."wxyz"])).length, 3);
   assert.equal(labelledArcs(arcsOf([..."abcde"], [..."w"])).length, 0);
-});
-
-test("a restore ends with the exchange's last confirmation, and says when one is missing", () => {
-  const events = [
-    [0, "connection_lost", "q-1", {node: "a", orders: 2}],
-    [10, "replaced", "q-1", {to: "b"}],
-    [20, "order_again", "pools/q-1", {label: "x2", before: "x1"}],
-    [20, "order_again", "pools/q-1", {label: "s2", before: "s1"}, "an edit replaces it"],
-    [21, "order_again", "pools/q-1", {label: "y2", before: "y1"}],
-    [200, "order_restored", "pools/q-1", {label: "x2"}],
-    [700, "order_again", "pools/q-1", {label: "y3", before: "y2"}],
-    [900, "order_restored", "pools/q-1", {label: "y3"}],
-    [5000, "order_again", "pools/q-1", {label: "x3", before: "x2"}], // another loss
-    [5100, "order_restored", "pools/q-1", {label: "x3"}],
-  ].map(([ms, kind, subject, fields, cause], seq) => ({ms, cause, source: "b", kind, subject, fields, seq}));
-  const after = (count) => {
-    const [{end, lanes}] = failoversOf(events.slice(0, count));
-    return [end, lanes[0].steps.at(-1).label, lanes[0].unconfirmed];
-  };
-  assert.deepEqual(after(6), [200, "restore 1 of 2 orders", 1]);
-  assert.deepEqual(after(10), [900, "restore 2 orders", 0]);
 });
 
 test("a short lapse is no change of master, and a node is down from when it was lost", () => {

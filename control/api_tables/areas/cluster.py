@@ -1,6 +1,6 @@
 """The nodes of a cluster, its master and its log."""
 from ..common import IGNORED_TIMEOUT
-from ..model import BOOLEAN, INTEGER, TEXT, Area, Field, ListOf, Object, OrNull, Route, Words, optional
+from ..model import BOOLEAN, INTEGER, TEXT, TIME, Area, Field, ListOf, Object, OrNull, Route, Words, optional
 
 NODE_STATE = Words("up", "draining", "suspect", "unreachable", "down", "left")
 ROLE = Words("MASTER", "HEDGE", "STANDBY")
@@ -235,6 +235,35 @@ LOG_RECOVERY_REQUEST = Object(
     "log_recovery_request", "Whether to recover the log.",
     optional("accept_loss", BOOLEAN, "true recovers the log; otherwise the request is a dry run"))
 
+FAILOVER_STATE = Field(
+    "state", Words("done", "running", "unfinished", "no_master"),
+    "`unfinished`: it was not done after 10 minutes, or its recorder was lost; `no_master`: this node misses the other, "
+    "and the log has no record yet")
+FAILOVER_STEP = Object(
+    "failover_step", "A step of a failover. Its times count from the failover's start.",
+    Field("name", TEXT, "what was done, for a person"), Field("from_us", INTEGER), Field("to_us", INTEGER))
+FAILOVER_LANE = Object(
+    "failover_lane", "How the master's role or one connection has come to another node.",
+    Field("connection", OrNull(TEXT), "null for the master's role"),
+    Field("node", OrNull(TEXT), "the node that has taken it over; null if none has"),
+    Field("orders", INTEGER, "the connection's live orders at the loss"),
+    FAILOVER_STATE,
+    Field("took_us", INTEGER, "until the end of its last step"),
+    Field("steps", ListOf(FAILOVER_STEP)))
+FAILOVER = Object(
+    "failover", "What the cluster did when it lost a node, or when a node lost its role or connections.",
+    Field("number", INTEGER, "rises with each; 0 if the log has no record yet"),
+    Field("node", TEXT, "the node that failed"),
+    Field("what", TEXT, "what has happened to it, for a person"),
+    Field("why", TEXT),
+    Field("at", TIME, "when the old master was last heard, or else when the failure was noticed"),
+    Field("recorder", TEXT, "the node by whose clock all times are, usually the master"),
+    FAILOVER_STATE,
+    Field("took_us", OrNull(INTEGER), "until the end of its last step; null if nothing has moved"),
+    Field("lanes", ListOf(FAILOVER_LANE), "the master's role, then the slowest connections; at most 8"),
+    Field("lanes_left_out", INTEGER, "the connections that `lanes` has no room for"))
+FAILOVER_LIST = Object("failover_list", "The latest failovers.", Field("failovers", ListOf(FAILOVER), "newest first"))
+
 AREA = Area("Cluster", (
     Route("GET /api/v1/nodes", "read", "get_nodes",
           "Lists the nodes of the [cluster](../concepts/cluster.md), as this node sees them.", {200: NODE_LIST},
@@ -266,6 +295,9 @@ AREA = Area("Cluster", (
     Route("GET /api/v1/master", "read", "get_master",
           "Returns the [master](../concepts/cluster.md#the-master) and the log, as this node sees them.",
           {200: MASTER_STATUS}),
+    Route("GET /api/v1/failovers", "read", "get_failovers", "Lists the cluster's latest failovers.",
+          {200: FAILOVER_LIST}, query=(optional("limit", INTEGER, "the most failovers; by default all"),),
+          notes="The cluster's log keeps up to 20, so every node has the same."),
     Route("POST /api/v1/master/transfer", "operate", "post_master_transfer", "Hands mastership to another node.",
           {200: LOG_RESULT},
           query=(optional("to", TEXT, "the new master; by default the node that is next in line"), IGNORED_TIMEOUT),

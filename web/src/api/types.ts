@@ -422,6 +422,7 @@ export interface ConfigStatus extends ConfigVersion {
   store: string;
   file: string;
   drift: string;
+  file_edited: boolean;
   after_restart: ConfigChange[];
 }
 
@@ -651,6 +652,38 @@ export interface Factor {
   unit: "us" | "permille" | "";
   utility_permille: number;
   weight_permille: number;
+}
+
+export interface Failover {
+  number: number;
+  node: string;
+  what: string;
+  why: string;
+  at: string;
+  recorder: string;
+  state: "done" | "running" | "unfinished" | "no_master";
+  took_us: number | null;
+  lanes: FailoverLane[];
+  lanes_left_out: number;
+}
+
+export interface FailoverLane {
+  connection: string | null;
+  node: string | null;
+  orders: number;
+  state: "done" | "running" | "unfinished" | "no_master";
+  took_us: number;
+  steps: FailoverStep[];
+}
+
+export interface FailoverList {
+  failovers: Failover[];
+}
+
+export interface FailoverStep {
+  name: string;
+  from_us: number;
+  to_us: number;
 }
 
 export interface FalseAlarms {
