@@ -62,6 +62,16 @@ void normalize_keys(document_node& map) {
     each.key = normalize_name(each.key);
 }
 
+/// Undoes `normalize_keys`.
+void restore_spelling(document_node& map, const document_node& written) { // NOLINT(misc-no-recursion)
+  for (auto& member : map.members)
+    for (const auto& original : written.members)
+      if (member.key == original.key || member.key == normalize_name(original.key)) {
+        member.key = original.key;
+        restore_spelling(member.value, original.value);
+      }
+}
+
 std::vector<document_node*> sections_in(document_node& root) {
   std::vector<document_node*> all;
   for (auto& group : root.members)
@@ -170,6 +180,7 @@ base::result<std::string, std::string> set_in_text(const std::string& text, std:
     if (auto wrong = assign_in_document(*root, wanted); !wrong.empty())
       return base::failure{std::move(wrong)};
   }
+  restore_spelling(*root, before);
   return is_same_value(before, *root) ? text : edited_text(from, before, *root);
 }
 

@@ -1,7 +1,6 @@
 #include "conf/text_edit.hpp"
 
 #include "conf/document_edit.hpp"
-#include "conf/scalar.hpp"
 
 #include <algorithm>
 #include <ranges>
@@ -22,14 +21,10 @@ public:
 
   [[nodiscard]] bool is_flow(const document_node& node) const { return file_->from(node.at).find_first_of("[{") == 0; }
 
-  [[nodiscard]] std::size_t end_of_key(const document_member& member) const {
-    return end_of_scalar(begin_of(member.at), member.key);
-  }
-
   [[nodiscard]] std::size_t end_of(const document_member& member) const {
     if (member.value.kind != node_kind::null)
       return end_of(member.value);
-    const auto after_colon = text_.find(':', end_of_key(member)) + 1;
+    const auto after_colon = text_.find(':', end_of_scalar(begin_of(member.at), member.key)) + 1;
     const auto word = std::min(text_.find_first_not_of(' ', after_colon), text_.size());
     const bool is_spelled = text_.substr(word).find_first_of("~nN") == 0;
     return is_spelled ? std::min(text_.find_first_of(" \t\r\n,}", word), text_.size()) : after_colon;
@@ -86,10 +81,8 @@ private:
   std::string_view text_;
 };
 
-/// `set` writes the names of sections in lower case, and the file's spelling has to follow.
 const document_member* namesake_in(const document_node& map, const document_member& member) {
-  const auto name_of = [](const document_member& each) { return normalize_name(each.key); };
-  const auto found = std::ranges::find(map.members, name_of(member), name_of);
+  const auto found = std::ranges::find(map.members, member.key, &document_member::key);
   return found != map.members.end() ? &*found : nullptr;
 }
 
@@ -171,8 +164,8 @@ private:
       const auto* wanted = namesake_in(after, member);
       const auto begin = places_.begin_of(member.at);
       const auto line_before = places_.end_of_line_before(begin);
-      if (wanted != nullptr && (wanted->key != member.key || !change(member.value, wanted->value)))
-        change_with_key(member, *wanted, before);
+      if (wanted != nullptr && !change(member.value, wanted->value))
+        replace(begin, places_.end_of(member), written(*wanted, before));
       else if (wanted == nullptr && !places_.is_flow(before) && line_before != std::string_view::npos)
         replace(line_before, places_.end_of_line(places_.end_of(member)), {});
       else if (wanted == nullptr && has_kept_later)
@@ -184,14 +177,6 @@ private:
     for (const auto& member : after.members)
       if (namesake_in(before, member) == nullptr)
         append(before, places_.end_of(members.back()), members.front().at, written(member, before));
-  }
-
-  void change_with_key(const document_member& before, const document_member& after, const document_node& map) {
-    const auto begin = places_.begin_of(before.at);
-    if (before.key != after.key && change(before.value, after.value))
-      replace(begin, places_.end_of_key(before), write_in_line({node_kind::scalar, {}, after.key, false, {}, {}}));
-    else
-      replace(begin, places_.end_of(before), written(after, map));
   }
 
   void change_list(const document_node& before, const document_node& after) {

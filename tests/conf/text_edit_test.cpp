@@ -66,9 +66,7 @@ TEST_CASE("a setting changes only its own place in the text") {
                                     {"pool.regions=[c]", "[a, b]", "[c]"},
                                     {"pool.regions=", "{regions: [a, b]}", "{}"},
                                     {"pool.lost_after=2s", "b]}", "b], lost_after: 2s}"},
-                                    {"supervisors.all.intensity=5",
-                                     "All: {period: 1m,   # kept 3\n                    intensity: 4",
-                                     "all: {period: 1m,   # kept 3\n                    intensity: 5"}};
+                                    {"supervisors.all.intensity=5", "intensity: 4", "intensity: 5"}};
   for (const auto& [setting, before, after] : samples) {
     const auto expected = with_replaced(std::string{commented}, before, after);
     CHECK(set_in_cluster_text(std::string{commented}, setting).value() == expected);
