@@ -82,8 +82,9 @@ std::string exchange_client::refused(std::string_view text) {
   const auto at = now();
   const auto wait = hold.refused(login_name(), at.steady);
   keep_refusal(*context_, &hold == logins.get(), wait);
-  auto said = fmt::format("{}; tried again in {} s, or now with `{}`", text,
-                          std::chrono::ceil<std::chrono::seconds>(wait).count(), retry_now());
+  auto said = fmt::format("{}; tried again in {} s", text, std::chrono::ceil<std::chrono::seconds>(wait).count());
+  if (!context_->outside.tenure || &hold != logins.get()) // a pool's key is renewed for all nodes at once
+    said += fmt::format(", or now with `{}`", retry_now());
   context_->notify(fact::refused{wait, retry_now()}, at, said);
   return said;
 }

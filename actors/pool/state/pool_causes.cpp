@@ -17,9 +17,10 @@ auto connections_down(const pool_tables& tables, const std::string& pool) {
          });
 }
 
-/// What its owner says, or else why it has changed hands.
+/// What its owner says, or else why it is changing hands.
 std::string_view cause_of_outage(const connection_row& row) {
-  const std::string_view cause = row.said.trouble.empty() ? row.why : row.said.trouble;
+  const std::string_view cause =
+      row.said.trouble.empty() && (row.is_starting || row.node.empty()) ? row.why : row.said.trouble;
   return cause.substr(0, cause.find("; tried again in")); // that advice is for one actor on one node
 }
 

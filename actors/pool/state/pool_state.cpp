@@ -264,8 +264,10 @@ void pool_state::take(const command::grade& what) {
     else
       obstacle = fmt::format(", but {} can send no order: {}", name, row.said.trouble);
   }
-  if (const auto cause = is_well ? "" : why_not_live(is_, what.pool); !cause.empty())
-    obstacle += fmt::format("; {}. See `cafctl pool show {}`", cause, what.pool);
+  if (live == 0 && what.now == pool_grade::degraded) // the master's next grade would only tell the same again
+    pool->grade = pool_grade::down;
+  if (const auto cause = why_not_live(is_, what.pool); !is_well)
+    obstacle += fmt::format("{}{}. See `cafctl pool show {}`", cause.empty() ? "" : "; ", cause, what.pool);
   tell(is_well ? happened::recovered : happened::degraded, what.pool,
        fmt::format("{} of {} connections are live{}", live, total, obstacle),
        event_fields::pool_degraded{
