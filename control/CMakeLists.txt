@@ -29,7 +29,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/dashboard_inputs.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
           failovers/failover.hpp failovers/failover_board.hpp failovers/failover_book.hpp
-          failovers/failover_recorder.hpp push/later_changes.hpp
+          failovers/failover_recorder.hpp push/later_changes.hpp push/run_pushes.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp
           cluster/node_routes.cpp
@@ -62,7 +62,7 @@ cafnode_module(control COLD PRECOMPILED node
           accounts/account_json.cpp api_value.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
           failovers/failover.cpp failovers/failover_book.cpp failovers/failover_recorder.cpp
-          failovers/failover_routes.cpp push/config_keeper_chaos.cpp push/later_changes.cpp
+          failovers/failover_routes.cpp push/run_pushes.cpp push/later_changes.cpp
           push/tuning_plan.cpp "${generated}/routes.cpp" "${generated}/writers.cpp"
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process cafnode::stream

@@ -163,9 +163,6 @@ private:
   void want(const conf::node_config& config);
   void want_egress(conf::node_config config) const;
   void publish(config_step what, std::string cause, std::uint64_t version, observe::field_list fields = {});
-
-  // -- chaos runs: config_keeper_chaos.cpp ---------------------------------------------------------------------------
-
   caf::result<config_answer> take_back_run(config_wish wish);
   /// No run outlives the node's process, so what one has pushed up to this version is taken back.
   void take_back_leftovers(std::uint64_t first_version);

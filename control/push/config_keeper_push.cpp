@@ -1,6 +1,7 @@
 #include "actors/session/messages.hpp"
 #include "control/push/config_keeper.hpp"
 #include "control/push/later_changes.hpp"
+#include "control/push/run_pushes.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -51,6 +52,26 @@ caf::result<config_answer> config_keeper::on_rollback(config_wish wish) {
   if (wish.why.empty())
     wish.why = fmt::format("rollback to version {}", wish.version);
   return on_apply(wish, version_source::rollback);
+}
+
+caf::result<config_answer> config_keeper::take_back_run(config_wish wish) {
+  wish.text = without_run(*outside_.store, text_, wish.run);
+  if (wish.text == text_ && !push_) // a change that is under way may be the run's
+    return unchanged(0);
+  wish.why = take_back_reason(wish.run);
+  return on_apply(wish, version_source::rollback);
+}
+
+void config_keeper::take_back_leftovers(std::uint64_t first_version) {
+  config_wish wish;
+  wish.run = run_left_in(*outside_.store, text_, first_version);
+  wish.who = "caf-node";
+  wish.by_owner = true;
+  if (!wish.run.empty())
+    leftover_timer_ = after(again_after, [this, first_version, wish] {
+      static_cast<void>(take_back_run(wish));
+      take_back_leftovers(first_version);
+    });
 }
 
 caf::result<config_answer> config_keeper::on_reread(config_wish wish) {
