@@ -25,6 +25,10 @@ class SkewedCluster(Cluster):
         with mock.patch.dict(os.environ, {**self.with_clock, clock.VARIABLE: str(offset)}):
             super().start(name, *more, **changes)
 
+    def tell_exchange(self, method, path, body=None):
+        url = f"http://{self.market.control}{path}"
+        urllib.request.urlopen(urllib.request.Request(url, json.dumps(body or {}).encode(), method=method)).close()
+
     def failovers(self, by):
         return json.loads(self.ask(by, "failover", "ls", "-o", "json")[1])["failovers"]
 
@@ -61,13 +65,15 @@ def a_lost_master_is_recorded_once(nodes):
     lost = nodes.master()
     survivor, other = (name for name in ALL if name != lost)
     expect(nodes.failovers(survivor) == [], "a start is no failover")
+    nodes.tell_exchange("POST", "/faults", {"type": "delay", "params": {"ms": 100}})
     began = time.monotonic()
     nodes.kill(lost)
     wait_for("its connection has moved", lambda: any(len(each["lanes"]) > 1 for each in nodes.failovers(survivor)))
     (record,) = nodes.finished(survivor, 1)
-    expect(record["what"] == f"{lost} was lost" and 0 < record["took_us"] < (time.monotonic() - began + 1) * 1e6, record)
-    steps = [step["name"] for lane in record["lanes"] for step in lane["steps"]]
-    expect({"win the vote", "declare it lost", "log in and reconcile", "restore 1 order"} <= set(steps), steps)
+    expect(record["what"] == f"{lost} was lost" and record["took_us"] < (time.monotonic() - began + 1) * 1e6, record)
+    steps = {step["name"]: step["to_us"] - step["from_us"] for lane in record["lanes"] for step in lane["steps"]}
+    expect({"win the vote", "declare it lost", "log in and reconcile"} <= set(steps), steps)
+    expect(steps["restore 1 order"] > 50_000, f"the order is back before the exchange has answered: {steps}")
     expect(f"{lost} was lost" in nodes.ask(other, "failover", "ls")[1], "the text lacks it")
     expect(any(lost in cause for cause in alerts(nodes, "pool_degraded")), alerts(nodes, "pool_degraded"))
     nodes.begin(lost)
@@ -101,7 +107,7 @@ def two_of_three_are_lost(nodes):
 
 @with_pool
 def a_revoked_key_is_named_with_its_remedy(nodes):
-    urllib.request.urlopen(urllib.request.Request(f"http://{nodes.market.control}/keys/sim-key", method="DELETE")).close()
+    nodes.tell_exchange("DELETE", "/keys/sim-key")
     (cause,) = wait_for("the hook hears why", lambda: alerts(nodes, "exchange_lost"))
     expect("13004" in cause and "`cafctl pool rotate quotes`" in cause, cause)
     for name in ALL:

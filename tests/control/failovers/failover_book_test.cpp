@@ -178,8 +178,8 @@ TEST_CASE("the record is bounded, and format 1 is read") {
   const failover record{7, "a", 5, true, "why", 1'000, "b", true, {{"q-1", "b", 2, {{"step", 300}}, true}}, 0};
   CHECK(decode_failovers(encode_failovers(std::vector(30, record))).size() == 20);
   CHECK(decode_failovers("no record").empty());
-  constexpr auto format_1 = std::to_array<unsigned char>({0});
-  MESSAGE((encode_failovers({record}) | std::views::transform([](unsigned char c) { return std::to_string(c) + ","; }) |
-           std::views::join | std::ranges::to<std::string>()));
+  constexpr auto format_1 =
+      std::to_array<unsigned char>({1, 1,   7,  1,  97, 5,  1, 3, 119, 104, 121, 208, 15,  1,   98, 1, 1,
+                                    3, 113, 45, 49, 1,  98, 2, 1, 4,   115, 116, 101, 112, 216, 4,  1, 0});
   CHECK(decode_failovers(std::string(format_1.begin(), format_1.end())) == std::vector{record});
 }
