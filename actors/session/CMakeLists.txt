@@ -22,7 +22,7 @@ cafnode_module(session
     gate/trade_searches.hpp
           request_way.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
-    account_request.hpp account_check.hpp account_names.hpp own_accounts.hpp connection_pauses.hpp
+    account_request.hpp account_check.hpp account_names.hpp own_accounts.hpp
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp

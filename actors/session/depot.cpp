@@ -2,7 +2,6 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/trading_thread.hpp"
-#include "actors/session/connection_pauses.hpp"
 #include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"

@@ -15,7 +15,6 @@
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/system_config.hpp"
-#include "runtime/process/tell.hpp"
 #include "trading/account_service.hpp"
 #include "trading/pools/pool_tree.hpp"
 

@@ -2,7 +2,6 @@
 
 #include "actors/egress/board.hpp"
 #include "actors/orders/order_records.hpp"
-#include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "apps/node/alert_sink.hpp"
 #include "apps/node/machine_watch.hpp"

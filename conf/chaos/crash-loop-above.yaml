@@ -1,7 +1,7 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: crash-loop-above
-description: All connections' supervisors are killed until the budget of the exchange's is spent. It pauses them, and stays.
+description: All connections' supervisors are killed until the exchange's has no budget left, and pauses them.
 
 steps:
   # More than ten restarts within 60 s are too many, and each of these is four.

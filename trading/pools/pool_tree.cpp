@@ -3,7 +3,6 @@
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_controller.hpp"
-#include "actors/session/connection_pauses.hpp"
 #include "actors/session/restart_scope.hpp"
 #include "runtime/process/spawn.hpp"
 #include "trading/pools/pool_keeper.hpp"

@@ -77,7 +77,8 @@ CHAOS_RUN = Object(
     Field("state", Words(*REPORTED_STATES, "abandoned"),
           "`abandoned` means that its runner has been silent for 10 s, and no longer holds the node"),
     *RUN_PROGRESS,
-    Field("steps", ListOf(CHAOS_RUN_STEP), "up to 30 steps around the current step, or at the end around the first that failed"))
+    Field("steps", ListOf(CHAOS_RUN_STEP),
+          "up to 30 steps around the current step, or at the end around the first that failed"))
 
 CHAOS_RUN_LIST = Object(
     "chaos_run_list", "The running and recent chaos runs that a node knows.",

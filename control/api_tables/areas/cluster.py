@@ -237,8 +237,8 @@ LOG_RECOVERY_REQUEST = Object(
 
 FAILOVER_STATE = Field(
     "state", Words("done", "running", "unfinished", "no_master"),
-    "`unfinished`: it was not done after 10 minutes, or its recorder was lost; `no_master`: this node misses the other, "
-    "and the log has no record yet")
+    "`unfinished`: it was not done after 10 minutes, or its recorder was lost; `no_master`: this node misses the "
+    "other, and the log has no record yet")
 FAILOVER_STEP = Object(
     "failover_step", "A step of a failover. Its times count from the failover's start.",
     Field("name", TEXT, "what was done, for a person"), Field("from_us", INTEGER), Field("to_us", INTEGER))

@@ -31,7 +31,8 @@ function Run({run, isOpen}: {run: ChaosRun; isOpen: boolean}): VNode {
       <details open={isOpen}>
         <summary>
           {run.steps_done} of {run.steps_total} steps over
-          {run.steps.length < run.steps_total && `; only steps ${run.steps[0]?.number} to ${run.steps.at(-1)?.number} are shown`}
+          {run.steps.length < run.steps_total &&
+            `; only steps ${run.steps[0]?.number} to ${run.steps.at(-1)?.number} are shown`}
         </summary>
         <ol>
           {run.steps.map((step) => (
