@@ -7,7 +7,7 @@ cafnode_module(conf COLD
           egress_check.hpp egress_decoder.hpp egress_keys.hpp proxy_check.hpp proxy_ids.hpp proxy_lines.hpp
           hedge_check.hpp hedge_keys.hpp hedge_size.hpp
           proxy_spelling.hpp proxy_url.hpp tuning_keys.hpp venue_check.hpp venue_keys.hpp venue_profile.hpp
-          etcd_check.hpp etcd_keys.hpp table_row.hpp proxy_variables.hpp supervisor_keys.hpp
+          etcd_check.hpp etcd_keys.hpp list_rows.hpp proxy_variables.hpp supervisor_keys.hpp
           assignment.hpp document_edit.hpp settings.hpp secret_values.hpp
   SOURCES check.cpp control_check.cpp decoder.cpp describe.cpp diff.cpp document.cpp excerpt.cpp fault.cpp field.cpp
           fingerprint.cpp proxy_variables.cpp
@@ -16,7 +16,7 @@ cafnode_module(conf COLD
           section_merge.cpp egress_check.cpp egress_decoder.cpp egress_keys.cpp egress_source.cpp proxy_check.cpp
           hedge_check.cpp hedge_keys.cpp hedge_size.cpp
           proxy_ids.cpp proxy_lines.cpp proxy_spelling.cpp proxy_url.cpp venue_check.cpp venue_keys.cpp
-          venue_profile.cpp tuning_keys.cpp etcd_keys.cpp etcd_check.cpp table_row.cpp supervisor_keys.cpp
+          venue_profile.cpp tuning_keys.cpp etcd_keys.cpp etcd_check.cpp list_rows.cpp supervisor_keys.cpp
           assignment.cpp document_edit.cpp settings.cpp secret_values.cpp
   DEPS cafnode::base
   PRIVATE_DEPS fmt::fmt yaml-cpp)

@@ -2,8 +2,12 @@
 
 #include "conf/decoder.hpp"
 #include "conf/egress_keys.hpp"
+#include "conf/list_rows.hpp"
 #include "conf/proxy_lines.hpp"
+#include "conf/proxy_spelling.hpp"
+#include "conf/scalar.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/section_merge.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/volumes.hpp"
 
@@ -72,45 +76,59 @@ source as_plain_json(const source& from) {
   return {from.name(), std::move(text)};
 }
 
-/// The settings of the text over those of `settings`, and the lists of the text alone.
-loaded_egress read_section(const source& from, egress_config settings, const proxy_rules& rules) {
+proxy_list read_list(const source& from, const proxy_group_config& group, std::string why_not_private) {
+  const proxy_rules rules{false, std::move(why_not_private), &group};
+  if (is_line_list(from))
+    return read_proxy_rows(from, nullptr, rules);
   const auto text = as_plain_json(from);
-  loaded read;
-  read.config.egress = std::move(settings);
-  read.config.egress.proxies.clear();
-  read.config.egress.groups.clear();
   fault_sink sink{text};
+  const auto root = parse_document(text, sink, "write a list of proxies");
+  if (!root || sink.has_any_error())
+    return {{}, sink.take()};
+  if (const auto* entries = entries_in(*root))
+    return read_proxy_rows(text, entries, rules);
+  return {{},
+          {egress_file_fault(text.name(), fault_code::wrong_type, "it holds no list of proxies, or several",
+                             "keep only the proxies, or write [] for none")}};
+}
+
+/// Whether an entry has a field that is neither a key nor a slip for one, as only a provider's list has.
+bool has_foreign_field(const document_node& entry) {
+  return std::ranges::any_of(entry.members, [keys = proxy_keys()](const document_member& member) {
+    return member.value.kind != node_kind::null && nearest(key_part(member.key), keys).empty();
+  });
+}
+
+loaded_egress with_proxies(egress_config section, proxy_list list) {
+  section.proxies = std::move(list.proxies);
+  section.groups.clear();
+  return {std::move(section), std::move(list.faults)};
+}
+
+/// The settings of the text over those of `section`, and the lists of the text alone.
+loaded_egress read_egress_file(const source& from, const egress_config& section) {
+  const proxy_rules rules{false, why_not_private(section.file), nullptr};
+  if (is_line_list(from)) {
+    proxy_group_config group;
+    group.name = default_egress;
+    return with_proxies(section, read_list(from, group, rules.why_not_private));
+  }
+  const auto text = as_plain_json(from);
+  fault_sink sink{text};
+  loaded read;
+  read.config.egress = with_proxies(section, {}).config;
   if (auto root = parse_document(text, sink, "write a list of proxies")) {
+    const bool is_section = member_of(*root, "egress") != nullptr || member_of(*root, "proxies") != nullptr ||
+                            member_of(*root, "groups") != nullptr;
+    if (const auto* entries = is_section || sink.has_any_error() ? nullptr : entries_in(*root);
+        entries != nullptr && std::ranges::any_of(entries->items, has_foreign_field))
+      return with_proxies(section, read_proxy_rows(text, entries, rules));
     const auto where = decode_document(as_node_document(std::move(*root)), read, sink, rules);
     if (const auto file = where.find("egress.file"); file != where.end())
       sink.add(fault_code::contradiction, file->second, file->first, "this file cannot name another",
                "for a list of proxies in a file write 'groups: [{name: default, file: FILE}]'");
   }
   return {std::move(read.config.egress), sink.take()};
-}
-
-proxy_list read_list(const source& text, const proxy_group_config& group, std::string why_not_private) {
-  const proxy_rules rules{false, std::move(why_not_private), &group};
-  if (is_line_list(text))
-    return read_proxy_lines(text, rules);
-  auto read = read_section(text, {}, rules);
-  if (!read.config.groups.empty())
-    read.faults.push_back(egress_file_fault(text.name(), fault_code::contradiction,
-                                            "the list of a group cannot have groups", "keep only the proxies"));
-  return {std::move(read.config.proxies), std::move(read.faults)};
-}
-
-loaded_egress read_egress_file(const source& text, const egress_config& section) {
-  auto refusal = why_not_private(section.file);
-  if (!is_line_list(text))
-    return read_section(text, section, {false, std::move(refusal), nullptr});
-  proxy_group_config group;
-  group.name = default_egress;
-  auto list = read_list(text, group, std::move(refusal));
-  loaded_egress out{section, std::move(list.faults)};
-  out.config.proxies = std::move(list.proxies);
-  out.config.groups.clear();
-  return out;
 }
 
 /// Puts the section's own entries before those of its file.

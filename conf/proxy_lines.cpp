@@ -1,40 +1,35 @@
 #include "conf/proxy_lines.hpp"
 
 #include "conf/egress_decoder.hpp"
+#include "conf/list_rows.hpp"
 #include "conf/loopback.hpp"
 #include "conf/proxy_ids.hpp"
+#include "conf/proxy_spelling.hpp"
+#include "conf/proxy_url.hpp"
 #include "conf/scalar.hpp"
-#include "conf/table_row.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
-#include <vector>
+#include <ranges>
 
 namespace cafnode::conf {
 
 namespace {
 
 constexpr std::size_t line_warnings_max = 20;
-constexpr std::uint32_t row_lines_max = 20;
 constexpr const char* proxy_line_forms = "write one proxy a line, as TYPE://USER:PASSWORD@HOST:PORT, "
                                          "HOST:PORT:USER:PASSWORD or HOST:PORT; in a URL, write a blank as %20";
-
-/// The key of a proxy that each column holds; empty: the column is a note.
-using proxy_columns = std::vector<std::string_view>;
-
-/// Up to a comment, which begins a word; five at most.
-std::vector<std::string_view> words_in(std::string_view line) {
-  std::vector<std::string_view> words;
-  for (line = base::trim_blanks(line);
-       !line.empty() && !line.starts_with('#') && !line.starts_with("//") && words.size() < 5;) {
-    words.push_back(line.substr(0, line.find_first_of(" \t")));
-    line = base::trim_blanks(line.substr(words.back().size()));
-  }
-  return words;
-}
+constexpr std::array proxy_titles{
+    title_rule{"port", "port proxyport"},
+    title_rule{"host", "url proxyurl host proxyhost hostname server proxyserver proxy address proxyaddress ip proxyip "
+                       "ipaddress hostport ipport"},
+    title_rule{"username", "username proxyusername user proxyuser login proxylogin"},
+    title_rule{"password", "password proxypassword pass proxypass pwd"},
+    title_rule{"type", "protocol proxyprotocol scheme type proxytype"}};
 
 fault list_fault(fault_code code, std::string message, std::string hint = {}) {
   fault out;
@@ -44,66 +39,87 @@ fault list_fault(fault_code code, std::string message, std::string hint = {}) {
   return out;
 }
 
-/// Empty: these are not titles.
-proxy_columns proxy_titles(const std::vector<std::string>& cells) {
-  const auto is_value = [](const std::string& cell) { // an address, a port, or what ends in one
-    return read_unsigned(cell.substr(cell.rfind(':') + 1)) || is_address(cell) || cell.find("://") != std::string::npos;
-  };
-  if (std::ranges::any_of(cells, is_value))
-    return {};
-  proxy_columns keys(cells.size());
-  const auto assign = [&](std::string_view key, std::initializer_list<std::string_view> titles) {
-    for (const auto title : titles)
-      for (std::size_t i = 0; i < cells.size(); ++i)
-        if (const auto written = title_key(cells[i]); written == title || written == fmt::format("proxy{}", title)) {
-          keys[i] = key;
-          return true;
-        }
-    return false;
-  };
-  const bool has_port = assign("port", {"port"});
-  const bool has_host = assign(has_port ? "host" : "url", {"url", "host", "hostname", "server", "proxy", "address",
-                                                           "ip", "ipaddress", "hostport", "ipport"});
-  assign("username", {"username", "user", "login"});
-  assign("password", {"password", "pass", "pwd"});
-  assign("type", {"protocol", "scheme", "type"});
-  return has_host ? keys : proxy_columns{};
-}
-
-/// HOST PORT, or HOST PORT USER PASSWORD.
-bool is_untitled_proxy_row(const std::vector<std::string>& cells) {
-  return (cells.size() == 2 || cells.size() == 4) && read_unsigned(cells[1]) &&
-         (is_address(cells[0]) || cells[0].find_first_of(":@") == std::string::npos);
-}
-
-/// As the entry {KEY: CELL, ...} of a JSON list.
-base::result<proxy_config, fault> proxy_of_cells(const std::vector<std::string>& cells, const proxy_columns& keys,
-                                                 const proxy_rules& rules) {
+document_node proxy_fields(std::initializer_list<std::string_view> keys, const std::vector<std::string>& cells) {
   document_node entry{node_kind::map, {}, {}, false, {}, {}};
-  for (std::size_t i = 0; i < std::min(cells.size(), keys.size()); ++i)
-    if (!keys[i].empty() && !cells[i].empty())
-      entry.members.push_back({std::string{keys[i]}, {}, {node_kind::scalar, {}, cells[i], false, {}, {}}});
+  for (const auto& [key, cell] : std::views::zip(keys, cells))
+    entry.members.push_back({std::string{key}, {}, {node_kind::scalar, {}, cell, false, {}, {}}});
+  return entry;
+}
+
+/// Whether the cell ends with a proxy's port. After a password, the next cell may be the rest of that password.
+bool ends_with_place(const std::string& cell) {
+  const auto url = split_proxy_url(cell);
+  return url && looks_like_address(url.value().host) && read_unsigned(url.value().port) &&
+         cell.ends_with(":" + url.value().port) && url.value().password != url.value().port;
+}
+
+/// A line is HOST PORT [USER PASSWORD], or a proxy in one word. An outgoing address or notes may stand beside it.
+base::result<document_node, fault> fields_of_line(std::string_view line) {
+  const auto plain = without_comment(line);
+  const auto words = split_row(plain, ' ').value_or(std::vector{std::string{line}});
+  auto cells = split_row(line, separator_of(plain)).value_or(words);
+  for (const auto& row : {words, cells})
+    if ((row.size() == 2 || row.size() == 4) && read_unsigned(row[1]) &&
+        (is_address(row[0]) || row[0].find_first_of(":@") == std::string::npos))
+      return proxy_fields({"host", "port", "username", "password"}, row);
+  const auto is_url = [](const std::string& cell) { return cell.contains("://"); };
+  if (std::ranges::count_if(cells, is_url) == 1)
+    std::ranges::stable_partition(cells, is_url);
+  const auto is_note = [](const std::string& cell) { return !cell.contains('@') && !ends_with_place(cell); };
+  const bool has_notes =
+      !cells.empty() && ends_with_place(cells[0]) && std::all_of(cells.begin() + 1, cells.end(), is_note);
+  const auto& row = has_notes ? cells : words;
+  if (row.size() > 1 && is_address(row[1]) && (has_notes || row.size() == 2))
+    return proxy_fields({"url", "address"}, row);
+  const bool has_mistyped_address =
+      row.size() > 1 && std::ranges::count(row[1], '.') > 1 && row[1].find_first_not_of("0123456789.") == row[1].npos;
+  if (row.size() > 1 && (!has_notes || has_mistyped_address))
+    return base::failure{
+        list_fault(fault_code::bad_value, "only an outgoing IP address may follow the proxy", proxy_line_forms)};
+  return proxy_fields({"url"}, row);
+}
+
+base::result<proxy_config, fault> proxy_of_row(const list_row& row, const proxy_rules& rules) {
+  if (!row.trouble.empty())
+    return base::failure{list_fault(fault_code::bad_value, row.trouble)};
+  auto fields = row.untitled.empty() ? row.fields : fields_of_line(row.untitled);
+  if (!fields)
+    return base::failure{fields.fault()};
+  auto& members = fields.value().members;
+  const bool has_port = std::ranges::contains(members, "port", &document_member::key);
+  for (auto& member : members)
+    if (member.key == "host" && (!has_port || ends_with_place(member.value.text) || member.value.text.contains("://")))
+      member.key = "url";
   const source no_text{{}, {}};
   fault_sink sink{no_text};
   loaded unused;
   positions where;
-  auto proxy = egress_decoder{unused, where, sink, rules}.read_proxy(entry, "proxy");
+  auto proxy = egress_decoder{unused, where, sink, rules}.read_proxy(fields.value(), "proxy");
   auto faults = sink.take();
   if (faults.empty())
     return proxy;
-  if (keys.front() == "url" && faults.front().path == "proxy.host")
+  if (!has_port && faults.front().path == "proxy.host")
     return base::failure{list_fault(fault_code::bad_value, "it is not a proxy in a known form", proxy_line_forms)};
   return base::failure{std::move(faults.front())};
 }
 
-class line_reader {
+class proxy_collector {
 public:
-  line_reader(const source& text, const proxy_rules& rules) : text_{&text}, rules_{&rules} {}
+  proxy_collector(const source& text, const proxy_rules& rules) : text_{&text}, rules_{&rules} {}
 
-  proxy_list read() {
-    for (std::uint32_t number = 1; number <= text_->lines() && !has_errors(list_.faults); ++number)
-      if (const auto line = text_->line(number); !words_in(line).empty() && !is_filler_row(line) && !take_titles(line))
-        number = read_row(number);
+  /// Returns whether the list can still be used.
+  bool operator()(const list_row& row) {
+    auto proxy = proxy_of_row(row, *rules_);
+    if (!proxy && (proxy.fault().code == fault_code::secret_literal || proxy.fault().code == fault_code::insecure))
+      add(proxy.fault(), row.line, severity::error);
+    else if (!proxy)
+      leave_out(proxy.fault(), row.line);
+    else
+      keep(std::move(proxy).value(), row.line);
+    return !has_errors(list_.faults);
+  }
+
+  proxy_list finish() {
     if (left_out_ > line_warnings_max)
       add(list_fault(fault_code::too_many_faults,
                      fmt::format("{} more lines are left out", left_out_ - line_warnings_max)),
@@ -117,69 +133,15 @@ public:
   }
 
 private:
-  bool take_titles(std::string_view line) {
-    const char separator = separator_of(line);
-    auto titles = proxy_titles(split_row(line, separator).value_or(std::vector<std::string>{}));
-    if (titles.empty())
-      return false;
-    if (separator == ' ' &&
-        std::ranges::count(titles, std::string_view{}) + 1 == std::ssize(titles)) // a caption: "Proxy list"
-      return true;
-    titles_ = std::move(titles);
-    separator_ = separator;
-    return true;
-  }
-
-  [[nodiscard]] base::result<proxy_config, fault> proxy_of_line(std::string_view line) const {
-    const auto words = words_in(line);
-    const std::vector<std::string> between_blanks{words.begin(), words.end()};
-    const char separator = titles_.empty() ? separator_of(line) : separator_;
-    const auto cells = separator == ' ' && titles_.empty() ? std::optional{between_blanks} : split_row(line, separator);
-    if (!titles_.empty()) {
-      if (!cells || cells->size() > titles_.size() || (separator == ' ' && cells->size() < titles_.size()))
-        return base::failure{list_fault(fault_code::bad_value, "its cells do not match the title row",
-                                        "put a value that has a separator in double quotes")};
-      return proxy_of_cells(*cells, titles_, *rules_);
-    }
-    for (const auto& row : {between_blanks, cells.value_or(between_blanks)})
-      if (is_untitled_proxy_row(row))
-        return proxy_of_cells(row, {"host", "port", "username", "password"}, *rules_);
-    if (words.size() > 2 || (words.size() == 2 && !is_address(words[1])))
-      return base::failure{
-          list_fault(fault_code::bad_value, "only an outgoing IP address may follow the proxy", proxy_line_forms)};
-    const auto unquoted = line.starts_with('"') && words.size() == 1 ? split_row(line, ' ') : std::nullopt;
-    return proxy_of_cells(unquoted.value_or(between_blanks), {"url", "address"}, *rules_);
-  }
-
-  /// A spreadsheet writes a note of several lines as one quoted cell. Returns the number of the row's last line.
-  std::uint32_t read_row(std::uint32_t first) {
-    std::string row{text_->line(first)};
-    if (!titles_.empty() && separator_ != ' ' && !split_row(row, separator_))
-      for (auto last = first + 1; last <= text_->lines() && last < first + row_lines_max; ++last) {
-        row.append("\n").append(text_->line(last));
-        // With an odd count, the open quote is a typing error, and must not swallow the proxies below it.
-        if (std::ranges::count(row, '"') % 2 == 0 && split_row(row, separator_)) {
-          read_line(row, first);
-          return last;
-        }
-      }
-    read_line(text_->line(first), first);
-    return first;
-  }
-
-  void read_line(std::string_view line, std::uint32_t number) {
-    auto proxy = proxy_of_line(line);
-    if (!proxy && proxy.fault().code == fault_code::secret_literal)
-      return add(proxy.fault(), number, severity::error);
-    if (!proxy)
-      return leave_out(proxy.fault(), number);
-    if (const auto [first, is_new] = lines_.emplace(proxy_identity(proxy.value()), number); !is_new)
+  void keep(proxy_config proxy, std::uint32_t number) {
+    if (const auto [first, is_new] = lines_.emplace(proxy.id.empty() ? proxy_identity(proxy) : proxy.id, number);
+        !is_new)
       return leave_out(list_fault(fault_code::not_unique, fmt::format("it repeats line {}", first->second)), number);
     if (list_.proxies.size() == listed_proxies_max)
       return add(
           list_fault(fault_code::too_large, fmt::format("the list has more than {} proxies", listed_proxies_max)),
           number, severity::error);
-    list_.proxies.push_back(std::move(proxy).value());
+    list_.proxies.push_back(std::move(proxy));
   }
 
   void leave_out(fault why, std::uint32_t number) {
@@ -199,9 +161,7 @@ private:
   const source* text_;
   const proxy_rules* rules_;
   proxy_list list_;
-  proxy_columns titles_;                       // empty: the list has no title row
-  char separator_ = ' ';                       // of the title row
-  std::map<std::string, std::uint32_t> lines_; // by identity
+  std::map<std::string, std::uint32_t> lines_; // by id or identity
   std::size_t left_out_ = 0;
 };
 
@@ -213,19 +173,26 @@ bool is_line_list(const source& text) {
       text.text().starts_with("\xfe\xff"))
     return false;
   for (std::uint32_t number = 1; number <= text.lines(); ++number) {
-    const auto words = words_in(text.line(number));
-    if (words.empty())
-      continue;
-    const auto first = words.front();
+    const auto line = base::trim_blanks(without_comment(text.line(number)));
+    const auto first = line.substr(0, line.find_first_of(" \t"));
     if (first.starts_with('[')) // [::1]:1080
-      return first.find("]:") != std::string_view::npos && is_address(first.substr(1, first.find("]:") - 1));
-    return first.find_first_of("{-`%") != 0 && !first.ends_with(':');
+      return first.contains("]:") && is_address(first.substr(1, first.find("]:") - 1));
+    if (!first.empty() && !first.starts_with("```"))
+      return first.find_first_of("{-%") != 0 && !first.ends_with(':');
   }
   return true;
 }
 
-proxy_list read_proxy_lines(const source& text, const proxy_rules& rules) {
-  return line_reader{text, rules}.read();
+proxy_list read_proxy_rows(const source& text, const document_node* entries, const proxy_rules& rules) {
+  const list_form form{proxy_titles, {"host"}, proxy_keys()};
+  proxy_collector proxies{text, rules};
+  if (entries == nullptr)
+    read_table(text, form, std::ref(proxies));
+  else if (entries->items.empty())
+    return {};
+  else
+    read_entries(*entries, form, std::ref(proxies));
+  return proxies.finish();
 }
 
 } // namespace cafnode::conf

@@ -9,8 +9,9 @@ namespace cafnode::conf {
 /// Whether the text has a proxy on each line, as opposed to JSON or YAML.
 [[nodiscard]] bool is_line_list(const source& text);
 
-/// Reads such a text for `rules.listed_for`. A bad or repeated line is left out with a warning; no usable line at all,
-/// or a password where the rules allow none, is an error. No fault has an excerpt.
-[[nodiscard]] proxy_list read_proxy_lines(const source& text, const proxy_rules& rules);
+/// Reads the `entries` of a document, or else the lines of the text. A bad or repeated row is left out with a warning.
+/// No usable row at all is an error, and so is a password or a reference that the rules forbid. No fault has an
+/// excerpt.
+[[nodiscard]] proxy_list read_proxy_rows(const source& text, const document_node* entries, const proxy_rules& rules);
 
 } // namespace cafnode::conf

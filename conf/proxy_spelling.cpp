@@ -2,6 +2,7 @@
 
 #include "conf/proxy_url.hpp"
 #include "conf/scalar.hpp"
+#include "conf/schema.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 namespace cafnode::conf {
@@ -113,6 +115,15 @@ private:
 };
 
 } // namespace
+
+std::vector<std::string_view> proxy_keys() {
+  std::vector<std::string_view> keys{"url", "name", "primary", "backup"};
+  keys.append_range(std::views::keys(other_spellings));
+  for (const auto& each : schema())
+    if (each.in == scope::proxy)
+      keys.push_back(each.path);
+  return keys;
+}
 
 std::vector<document_member> proxy_members(const document_node& entry, const std::string& path, fault_sink& sink) {
   member_translator members{path, sink};

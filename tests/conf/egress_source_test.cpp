@@ -88,6 +88,35 @@ SCENARIO("the login may stand on either side of the host, and a list may be a ta
   CHECK(summary_of_line("u:pw:p.test").find("not a proxy in a known form") != std::string::npos);
 }
 
+SCENARIO("columns and fields that are not known are ignored") {
+  for (const auto* text : {"socks5://p.test:1,JP,Tokyo", "JP;socks5://p.test:1", "p.test:1\tNew York\t120",
+                           "p.test:1 JP-H +", "Export of May\nhost,port,score\np.test,1,9", "```\np.test:1\n```",
+                           R"([{"host": "p.test", "port": 1, "username": null, "asn": {"number": 64500}}])",
+                           R"([{"proxy": "socks5://p.test:1", "ip": "192.0.2.1", "port": 1, "https": false}])",
+                           R"({"count": 1, "errors": [], "results": [{"proxy_address": "p.test", "port": 1}]})"})
+    CHECK_MESSAGE(summary_of_line(text) == "socks5 p.test 1  -", text);
+  CHECK(summary_of_line("u:pw@p.test:1,192.0.2.1,JP") == "socks5 192.0.2.1 1 u pw");
+  CHECK(has_errors(listed(R"({"error": "quota", "results": []})").faults));
+}
+
+SCENARIO("neither the rest of a password, a second proxy nor a mistyped address is taken for a note") {
+  CHECK(summary_of_line("p.test:1:u:12,ab") == "socks5 p.test 1 u 12,ab");
+  CHECK(summary_of_line("john.doe:12,ab@p.test:1") == "socks5 p.test 1 john.doe 12,ab");
+  for (const auto* text :
+       {"p.test:1 q.test:2", "p.test:1 192.0.2.256", "host,port,user,pass,city\np.test,1,u,a,b,Rome"})
+    CHECK_MESSAGE(listed(text).proxies.empty(), text);
+}
+
+SCENARIO("a provider's entry of another protocol is left out, but a slip in one's own file is an error") {
+  const std::string provided = R"([{"protocol": "socks4", "host": "a", "port": 1, "timeout": 2},
+                                   {"protocol": "http", "host": "b", "port": 1, "timeout": 2}])";
+  CHECK(listed(provided).proxies.size() == 1);
+  const auto read = load_egress(proxy_file{provided}.section);
+  CHECK(read.config.proxies.size() == 1);
+  CHECK(read.faults.at(0).severity == severity::warning);
+  CHECK(has_errors(load_egress(proxy_file{R"([{"url": "http://a:1", "regoins": ["tokyo"]}])"}.section).faults));
+}
+
 SCENARIO("bad and repeated lines are left out with a warning that shows nothing of them") {
   const auto list = listed("\xef\xbb\xbf# list\r\na:1\r\n\r\nA:1\r\nb:99999:u:hunter2\r\nu:hunter2:c:1\r\n"
                            "socks4://u:hunter2@d:1\r\ne:1:u:pass hunter2\r\nhunter2\r\nf:2");

@@ -30,6 +30,7 @@ struct host_list {
 
 /// Reads lines of `NAME REGION ADDRESS[:PORT]`, with blanks, tabs, commas or semicolons between the fields. `#` begins
 /// a comment. A title row may put the columns in another order, and add others, such as the port or notes.
+/// A JSON list of objects is read as such a table.
 [[nodiscard]] host_list parse_host_file(const std::string& file, std::string_view text);
 
 /// Reads one host from each argument, or from each three plain words.
