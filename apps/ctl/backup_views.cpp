@@ -113,9 +113,13 @@ boost::json::array next_steps(const restore_target& target) {
   if (target.has_log)
     steps.emplace_back("Stop all other nodes, and move their state folders away.");
   steps.emplace_back(fmt::format("Start {} with --state {}.", target.node, target.folder));
-  if (target.has_log)
+  if (target.has_log) {
     steps.emplace_back("Check its `cafctl status`. Start the others with empty state folders, and wait until "
                        "`cafctl log status` shows all voters again, or on etcd all members.");
+    steps.emplace_back(
+        "Those nodes have started without the cluster's configuration. If `cafctl config status --cluster` "
+        "shows keys that wait for a restart, run `cafctl node roll --with COMMAND`.");
+  }
   steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
   steps.emplace_back(
       "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");

@@ -85,8 +85,10 @@ std::optional<std::string> why_no_cluster(const conf::node_config& config, bool 
   if (!config.cluster.identity.empty())
     return why_not_its_certificate(config);
   if (std::ranges::any_of(config.exchanges, conf::has_pool))
-    return "a pool needs a cluster: give the node a certificate (--cluster-identity), or --insecure-dev for a trial on "
-           "this machine; with `cluster.voters: 1` one node is enough";
+    return "a pool needs a cluster. To try it in the local trial, run `caf-node --region tokyo` without --config; then "
+           "edit what `cafctl config show --cluster` prints, and push it with `cafctl config apply FILE --cluster`. "
+           "For "
+           "real hosts, even a single one, `cafctl cluster init` makes the certificate (--cluster-identity)";
   if (config.cluster.seeds.empty())
     return std::nullopt;
   return "to join a cluster it needs a certificate (--cluster-identity; `cafctl tls` makes them), or --insecure-dev "

@@ -65,8 +65,9 @@ std::vector<std::string> order_waits_in(received<api::pool_list> pools, const st
   for (const auto pool : pools.pools())
     for (const auto each : pool.nodes())
       if (const auto text = each.order_wait().text().get(); !text.empty() && each.name() == node)
-        waits.push_back(fmt::format("from here, an order in {} (durability {}) waits for {}", pool.name().get(),
-                                    pool.durability().get(), text));
+        waits.push_back(fmt::format(
+            "from here, an order in {} (durability {}) waits for {}{}", pool.name().get(), pool.durability().get(),
+            text, pool.durability() == "direct" ? "" : "; with `durability: direct` it would not wait for the log"));
   return waits;
 }
 
