@@ -26,6 +26,8 @@ void add_host_options(CLI::App& command, cluster_request& request) {
       .add_option("--install-dir", request.install_folder,
                   "Where the files will be on each host, if not in the package's /etc/caf-node; {node} is its name")
       ->check(check_text);
+  command.add_option("--package", request.package_file, "The Debian package, for each archive to install on its host")
+      ->check(check_text);
   command.add_flag("--listen-all", request.listen_all, "Listen on all addresses, as hosts behind NAT must");
   command.add_option("--days", request.days, "How long the hosts' certificates are valid")
       ->check(CLI::Range(std::uint32_t{1}, std::uint32_t{3'650}))
@@ -60,7 +62,7 @@ void add_cluster(CLI::App& app, line& said) {
   const auto request = std::make_shared<cluster_request>();
   CLI::App* cluster = add_group(app, "cluster", "Make the files for a new cluster; works offline");
   CLI::App* init = add(
-      *cluster, "init", "Make a folder with each host's identity, certificate, tokens and configuration",
+      *cluster, "init", "Make a folder with an archive for each host, which installs and starts its node",
       [request](const line& with) { return init_cluster(with.chosen, *request); }, said);
   init->add_option("CLUSTER", request->name, "The cluster's name: a-z, 0-9 and '-'")
       ->required()
@@ -76,6 +78,15 @@ void add_cluster(CLI::App& app, line& said) {
       ->delimiter(',')
       ->check(check_text)
       ->default_str("deribit");
+  init->add_option("--url", request->url, "The exchange's address, instead of its testnet's")->check(check_text);
+  CLI::Option* asks =
+      init->add_flag("--ask-key", request->asks_for_key, "Ask for each exchange's key, and put it into the archives");
+  init->add_option("--key-folder", request->key_folder,
+                   "Take the key from VENUE.id and VENUE.secret in this folder, as `cafctl init` writes them")
+      ->check(check_text)
+      ->excludes(asks);
+  init->add_flag("--from-trial", request->is_from_trial,
+                 "Take the venue of the running local trial, and the settings that were pushed to it");
   add_offline(*init, said);
   CLI::App* extend = add(
       *cluster, "add", "Add more hosts to a folder that `cluster init` made",

@@ -44,18 +44,20 @@ class Setup(unittest.TestCase):
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def init(self, count):
+    def init(self, count, flags=""):
         hosts = " ".join(f"n{each},r{each},{self.network}.{each}" for each in range(1, count + 1))
-        made = self.shell(f"cafctl cluster init desk {hosts} --install-dir '{self.folder}/opt/{{node}}' -o json")
+        made = self.shell(f"cafctl cluster init desk {hosts} --install-dir '{self.folder}/opt/{{node}}' -o json "
+                          + flags)
         return json.loads(made)["hosts"]
 
     def install(self, host):
-        self.shell("\n".join(host["commands"][:2]))
+        """Without the archive, which would also start the node."""
+        self.shell(f"install -D -m 0600 -t {host['install_dir']} desk/hosts/{host['name']}/*")
         return pathlib.Path(host["install_dir"])
 
     def start(self, host):
-        node = subprocess.Popen(["bash", "-c", "exec " + host["commands"][2]], env=self.environment,
-                                stderr=subprocess.DEVNULL)
+        node = subprocess.Popen(["caf-node", "--config", "node.yaml", "--state", "state"], cwd=host["install_dir"],
+                                env=self.environment, stderr=subprocess.DEVNULL)
         self.addCleanup(node.wait)
         self.addCleanup(node.kill)
         wait_for("its socket is there", (self.folder / f"caf-node/{host['name']}.sock").exists)
@@ -69,7 +71,7 @@ class Setup(unittest.TestCase):
     def files(self):
         return {path: path.is_file() and path.read_bytes() for path in self.folder.rglob("*")}
 
-    def test_printed_commands_make_a_cluster_that_takes_a_further_host(self):
+    def test_the_hosts_files_make_a_cluster_that_takes_a_further_host(self):
         hosts = self.init(3)
         for host in hosts:
             self.install(host)
@@ -85,6 +87,36 @@ class Setup(unittest.TestCase):
         wait_for("the token may write", lambda: self.shell(write, None).startswith("revision"))
         self.shell(f"cafctl --addr {hosts[0]['control']} --ca-file desk/operator/ca.crt log put user/a 2", 4)
         self.assertRegex(self.doctor(0), r"(?s)n1 runs.*7700/udp is held by this node.*n4 is linked")
+
+    def run_archive(self, host):
+        """Also ends its node after the test."""
+        try:
+            return self.shell("\n".join(host["commands"]))
+        finally:
+            node = int(pathlib.Path(host["install_dir"], "node.pid").read_text())
+            self.addCleanup(os.kill, node, signal.SIGKILL)
+
+    def test_archives_start_a_pool_and_a_further_host_with_the_key(self):
+        self.shell("umask 077; mkdir key; echo sim-key > key/deribit.id; echo sim-secret > key/deribit.secret")
+        with exchange(BIN) as market:
+            (host,) = self.init(1, f"--key-folder key --url ws://127.0.0.1:{market.port}")
+            said = self.run_archive(host)
+            self.assertRegex(said, r"quotes .*healthy")
+            (host,) = json.loads(self.shell(f"cafctl cluster add desk n2,r2,{self.network}.2 -o json"))["hosts"]
+            said += self.run_archive(host)
+            wait_for("both have it", lambda: self.shell("cafctl --addr n2 config status --cluster", None)
+                     .count("synced") == 2)
+        self.assertNotIn("sim-secret", said + (self.folder / "desk/cluster.yaml").read_text())
+        self.assertEqual(list(self.folder.glob("*.run")), [])
+        self.assertEqual({path.stat().st_mode & 0o777 for path in self.folder.glob("opt/*/deribit.*")}, {0o600})
+
+    def test_a_key_reaches_the_host_as_it_is(self):
+        secret = "it's $(exit 1) \\n `x` \"%s\"\n"
+        self.shell("umask 077; mkdir key; echo id > key/deribit.id; cat > key/deribit.secret", input=secret)
+        self.init(1, "--key-folder key")
+        unpack = "sed '/^}$/q' desk/archives/n1.run > head; put() { printf %s \"$2\" > \"${1#*/}\"; }; . ./head; unpack"
+        self.shell(unpack)
+        self.assertEqual((self.folder / "deribit.secret").read_text(), secret)
 
     def test_the_operators_shell_has_every_host_that_was_ever_added(self):
         def addresses():
@@ -139,6 +171,9 @@ class Setup(unittest.TestCase):
         self.assertIn("exists", self.shell("cafctl cluster init desk a,x,10.0.0.7", 6))
         self.assertRegex(self.shell("cafctl cluster init other --hosts hosts", 2), r"(?s)hosts:2.*hosts:3.*hosts:1")
         self.assertIn("cannot be 3 voters", self.shell("cafctl cluster init other a,x,10.0.0.7 --voters 3", 2))
+        for flags, cause in (("--package hosts", "no Debian package"), ("--key-folder desk", "desk/deribit.id"),
+                             ("--ask-key < hosts", "no terminal"), ("--url 'ftp://x'", "url")):
+            self.assertIn(cause, self.shell(f"cafctl cluster init other a,x,10.0.0.7 {flags}", 2))
         self.assertIn("n1 is taken", self.shell("cafctl cluster add desk n1,x,127.0.0.9", 2))
         self.assertIn("n3 exists", self.shell("cafctl cluster add desk n2,x,127.0.0.2 n3,x,127.0.0.3", 6))
         self.assertIn("too large", self.shell("trap '' XFSZ; ulimit -f 0; cafctl cluster init other a,x,10.0.0.7", 1))

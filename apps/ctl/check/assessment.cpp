@@ -2,6 +2,7 @@
 
 #include "actors/orders/number_rules.hpp"
 #include "actors/session/stream_watch.hpp"
+#include "apps/ctl/setup/exchange_key.hpp"
 #include "conf/loopback.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/spelling.hpp"
@@ -145,30 +146,12 @@ bool blames_position_mode(std::string_view text) {
   return words.find("hedge") != std::string::npos || words.find("position mode") != std::string::npos;
 }
 
-key_guide key_guide_of(conf::venue venue) noexcept {
-  switch (venue) {
-  case conf::venue::bybit:
-    return {"https://testnet.bybit.com", "the right to trade, and a unified account in one-way mode", "API key",
-            "API secret"};
-  case conf::venue::okx:
-    return {"https://www.okx.com, in demo trading", "the right to trade, and an account in net position mode",
-            "API key", "secret key"};
-  case conf::venue::binance:
-    return {"https://demo.binance.com", "the right to trade futures, and an account in one-way mode", "API key",
-            "secret key"};
-  case conf::venue::deribit:
-    break;
-  }
-  return {"https://test.deribit.com", "the scopes account:read_write and trade:read_write", "client ID",
-          "client secret"};
-}
-
 std::vector<std::string> login_advice(const conf::exchange_config& exchange, bool is_refused) {
   const auto& host = exchange.url.host;
   if (!is_refused)
     return {fmt::format("Is {} with port {} the right address, and is the exchange up?", host, exchange.url.port),
             "Do the firewall and the connection's proxy, if it has one, let this host through?"};
-  const auto guide = key_guide_of(exchange.venue);
+  const auto guide = setup::key_guide_of(exchange.venue);
   const auto* family = conf::family_of(exchange.venue, host);
   std::string site = fmt::format("Was the key made for {}? Testnet and production have separate keys.", host);
   if (family != nullptr && family->is_test)

@@ -78,16 +78,6 @@ struct timer_span {
 /// Whether what an exchange said when it refused a login or an order is about the position mode.
 [[nodiscard]] bool blames_position_mode(std::string_view text);
 
-/// What a user must know to make an API key at a venue.
-struct key_guide {
-  std::string_view testnet_site;
-  std::string_view needs;        // goes on from "It needs"
-  std::string_view id_title;     // what the exchange calls `client_id`
-  std::string_view secret_title; // and `client_secret`
-};
-
-[[nodiscard]] key_guide key_guide_of(conf::venue venue) noexcept;
-
 /// What to look at after a failed login, the likeliest cause first. `is_refused`: the exchange answered, and said no.
 [[nodiscard]] std::vector<std::string> login_advice(const conf::exchange_config& exchange, bool is_refused);
 

@@ -2,17 +2,14 @@
 
 #include "apps/ctl/check/assessment.hpp"
 #include "apps/ctl/check/command.hpp"
-#include "apps/ctl/init/hidden_input.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/setup/cluster_folder.hpp"
 #include "apps/ctl/setup/commands.hpp"
+#include "apps/ctl/setup/exchange_key.hpp"
 #include "apps/ctl/setup/prometheus_files.hpp"
 #include "apps/ctl/show.hpp"
 #include "conf/endpoint_url.hpp"
 #include "conf/loader.hpp"
-#include "conf/secret_source.hpp"
-#include "conf/venue_profile.hpp"
-#include "runtime/base/standard_output.hpp"
 #include "runtime/identity/issuing.hpp"
 
 #include <boost/json/parse.hpp>
@@ -25,13 +22,6 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr const char* nothing_written = "nothing was written";
-
-/// A part of an API key.
-struct key_part {
-  std::string_view name;  // in its flag and its file's name
-  std::string_view title; // as the exchange's page calls it
-  std::string source;     // the file to read it from; empty: ask
-};
 
 /// One thing to do next.
 struct next_step {
@@ -59,53 +49,6 @@ base::result<std::string, ctl_fault> checked_config(conf::venue venue, const std
   return text;
 }
 
-base::result<base::secret, ctl_fault> read_part(const key_part& part) {
-  conf::auth_config auth;
-  auth.method = conf::auth_method::client_signature;
-  auth.client_secret = {conf::secret_origin::file, part.source};
-  auto found = part.name == "secret" ? conf::resolve_client_secret(auth) : conf::resolve_secret(auth.client_secret);
-  if (!found)
-    return misuse(fmt::format("--{}-file: {}", part.name, found.fault()), nothing_written);
-  return std::move(found).value();
-}
-
-base::result<base::secret, ctl_fault> ask_for_part(const key_part& part, const hidden_input& keyboard) {
-  auto typed = keyboard.ask(fmt::format("{}: ", part.title));
-  if (!typed || typed->empty())
-    return misuse(fmt::format("no {} was typed", part.title), nothing_written);
-  if (typed->reveal().starts_with("-----BEGIN "))
-    return misuse("a key in PEM has several lines, and cannot be typed", "name its file with --secret-file");
-  return std::move(*typed);
-}
-
-/// The files of the key, by name.
-base::result<setup::file_set, ctl_fault> gather_key(conf::venue venue, const init_request& request) {
-  const auto& profile = conf::profile_of(venue);
-  const auto guide = exchange_check::key_guide_of(venue);
-  std::vector<key_part> parts{{"id", guide.id_title, request.id_file},
-                              {"secret", guide.secret_title, request.secret_file}};
-  if (profile.has_passphrase)
-    parts.push_back({"passphrase", "passphrase", request.passphrase_file});
-  else if (!request.passphrase_file.empty())
-    return misuse(fmt::format("a key of {} has no passphrase", profile.title), "leave --passphrase-file out");
-  setup::file_set files;
-  std::optional<hidden_input> keyboard;
-  for (const auto& part : parts) {
-    if (part.source.empty() && !keyboard) {
-      if (!keyboard.emplace().is_open())
-        return misuse(fmt::format("there is no terminal to ask for the {}", part.title),
-                      fmt::format("name a file of mode 0600 with --{}-file", part.name));
-      base::write_error(fmt::format("Create an API key at {}.\nIt needs {}.\nWhat you type or paste is not shown.\n",
-                                    guide.testnet_site, guide.needs));
-    }
-    const auto found = part.source.empty() ? ask_for_part(part, *keyboard) : read_part(part);
-    if (!found)
-      return base::failure{found.fault()};
-    files[setup::key_file_name(venue, part.name)].append(found.value().reveal()).push_back('\n');
-  }
-  return files;
-}
-
 /// Returns the names of the files. All that can be refused is refused before the key is asked for.
 base::result<std::vector<std::string>, ctl_fault> make_folder(conf::venue venue, const init_request& request,
                                                               const std::string& folder) {
@@ -117,7 +60,7 @@ base::result<std::vector<std::string>, ctl_fault> make_folder(conf::venue venue,
   const auto config = checked_config(venue, request.url, folder);
   if (!config)
     return base::failure{config.fault()};
-  auto files = gather_key(venue, request);
+  auto files = setup::gather_key(venue, {request.id_file, request.secret_file, request.passphrase_file});
   if (!files)
     return base::failure{files.fault()};
   const auto token = identity::make_token();

@@ -1,6 +1,7 @@
 #include "apps/ctl/setup/cluster_folder.hpp"
 
 #include "apps/ctl/setup/prometheus_files.hpp"
+#include "conf/cluster_document.hpp"
 #include "conf/loader.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/base/descriptor.hpp"
@@ -97,6 +98,11 @@ result<bool> publish(const fs::path& parent, const file_set& files) {
   return done;
 }
 
+void add_below(file_set& files, const std::string& folder, const file_set& more) {
+  for (const auto& [name, text] : more)
+    files[folder + "/" + name] = text;
+}
+
 file_set prometheus_files(const cluster_layout& cluster) {
   return {{prometheus_file, content(cluster_prometheus_text(cluster.name))},
           {targets_file, content(targets_text(cluster.hosts))}};
@@ -109,26 +115,51 @@ struct host_issuer {
   base::wall_time now;
   std::chrono::days life;
 
-  /// The files of the hosts from `first` on, each below `prefix` and its name.
-  [[nodiscard]] result<file_set> issue(const cluster_layout& cluster, std::size_t first,
-                                       const std::string& prefix) const {
-    file_set files;
-    for (auto place = first; place < cluster.hosts.size(); ++place) {
-      const host_layout& host = cluster.hosts[place];
+  struct issued {
+    file_set hosts;    // below each host's name
+    file_set archives; // by file name
+  };
+
+  /// For the hosts from `first` on.
+  [[nodiscard]] result<issued> issue(const cluster_layout& cluster, std::size_t first,
+                                     const archive_extras& extras) const {
+    issued all;
+    for (const host_layout& host : std::span{cluster.hosts}.subspan(first)) {
       const auto node = identity::make_node(authority, host.entry.region, host.entry.name, now, life);
       const auto server = identity::make_server(authority, server_names(host), now, life);
       if (!node || !server)
         return base::failure{node ? server.fault() : node.fault()};
-      const auto folder = prefix + host.entry.name + "/";
-      files[folder + "node.pem"] = identity::secret_pem_of(node.value());
-      files[folder + "control.pem"] = identity::secret_pem_of(server.value());
-      files[folder + "node.yaml"] = content(node_file_text(cluster, host));
-      for (const auto& [name, text] : shared)
-        files[folder + name] = text;
+      auto own = shared;
+      own["node.pem"] = identity::secret_pem_of(node.value());
+      own["control.pem"] = identity::secret_pem_of(server.value());
+      own["node.yaml"] = content(node_file_text(cluster, host));
+      own["gateway.env"] = content(gateway_file_text(host));
+      add_below(all.hosts, host.entry.name, own);
+      all.archives[host.entry.name + ".run"] = host_archive(host, own, extras);
     }
-    return files;
+    return all;
   }
 };
+
+/// The files of `keys/` that cluster.yaml names, and the folder in which it expects them.
+result<archive_extras> kept_key(const std::string& folder) {
+  archive_extras extras;
+  const auto text = conf::read_text_file(folder + "/cluster.yaml");
+  for (const auto& exchange : conf::cluster_document{{}, text ? text.value() : ""}.resolve({}).config.exchanges)
+    for (const auto* part : {"id", "secret", "passphrase"}) {
+      const auto name = key_file_name(exchange.venue, part);
+      const auto path = fmt::format("{}/keys/{}", folder, name);
+      if (std::error_code ignored;
+          exchange.auth.client_secret.from != conf::secret_origin::file || !fs::exists(path, ignored))
+        continue;
+      auto kept = identity::read_secret_file(path);
+      if (!kept)
+        return base::failure{kept.fault()};
+      extras.key[name] = std::move(kept).value();
+      extras.key_folder = fs::path{exchange.auth.client_secret.name}.parent_path();
+    }
+  return extras;
+}
 
 } // namespace
 
@@ -140,16 +171,13 @@ std::string absolute_folder(const std::string& folder) {
 result<bool> create_private_folder(const std::string& folder, const file_set& files) {
   const fs::path path = absolute_folder(folder);
   file_set below;
-  for (const auto& [name, text] : files)
-    below[(path.filename() / name).string()] = text;
+  add_below(below, path.filename(), files);
   return publish(path.parent_path(), below);
 }
 
-result<bool> create_cluster_folder(const std::string& folder, const cluster_layout& cluster, base::wall_time now,
-                                   std::chrono::days life) {
+result<bool> create_cluster_folder(const std::string& folder, const cluster_layout& cluster,
+                                   const archive_extras& extras, base::wall_time now, std::chrono::days life) {
   const fs::path path = absolute_folder(folder);
-  if (std::error_code ignored; fs::exists(fs::symlink_status(path, ignored)))
-    return cannot_make(path, EEXIST);
   const auto authority = identity::make_authority(cluster.name, now, std::max(identity::authority_life, life));
   if (!authority)
     return base::failure{authority.fault()};
@@ -160,18 +188,19 @@ result<bool> create_cluster_folder(const std::string& folder, const cluster_layo
       return base::failure{token.fault()};
     issuer.shared[name] = token.value() + "\n";
   }
-  auto issued = issuer.issue(cluster, 0, "hosts/");
+  const auto issued = issuer.issue(cluster, 0, extras);
   if (!issued)
     return base::failure{issued.fault()};
-  file_set& files = issued.value();
-  for (const auto& [name, text] : issuer.shared)
-    files["operator/" + name] = text;
+  file_set files;
+  add_below(files, "hosts", issued.value().hosts);
+  add_below(files, "archives", issued.value().archives);
+  add_below(files, "keys", extras.key);
+  add_below(files, "operator", issuer.shared);
+  add_below(files, "operator", prometheus_files(cluster));
   files["operator/env"] = content(environment_file_text(cluster, path / "operator"));
-  for (const auto& [name, text] : prometheus_files(cluster))
-    files["operator/" + name] = text;
   files["authority/ca.key"] = identity::secret_pem_of(authority.value());
   files["authority/ca.crt"] = issuer.shared["ca.crt"];
-  files["cluster.yaml"] = content(cluster_file_text(cluster));
+  files["cluster.yaml"] = content(extras.first_push);
   return create_private_folder(folder, files);
 }
 
@@ -200,7 +229,7 @@ result<cluster_layout> read_cluster_folder(const std::string& folder) {
 }
 
 result<bool> extend_cluster_folder(const std::string& folder, const cluster_layout& cluster, std::size_t first_new,
-                                   base::wall_time now, std::chrono::days life) {
+                                   std::string package, base::wall_time now, std::chrono::days life) {
   const auto authority = identity::load_credential(folder + "/authority/ca.key");
   const auto trusted = identity::read_public_file(folder + "/operator/ca.crt");
   if (!authority || !trusted)
@@ -212,10 +241,26 @@ result<bool> extend_cluster_folder(const std::string& folder, const cluster_layo
       return base::failure{identity::fault{token.fault(), "a new host gets the tokens of the operator's folder"}};
     issuer.shared[name] = content(token.value().reveal()) + "\n";
   }
-  const auto files = issuer.issue(cluster, first_new, "");
-  if (!files)
-    return base::failure{files.fault()};
-  return publish(folder + "/hosts", files.value());
+  auto extras = kept_key(folder);
+  if (!extras)
+    return base::failure{extras.fault()};
+  extras.value().package = std::move(package);
+  const auto issued = issuer.issue(cluster, first_new, extras.value());
+  if (!issued)
+    return base::failure{issued.fault()};
+  auto done = publish(folder + "/hosts", issued.value().hosts);
+  if (!done)
+    return done;
+  file_set archives;
+  add_below(archives, "archives", issued.value().archives);
+  std::error_code ignored;
+  for (const auto& archive : archives) // An earlier host of that name may have left one.
+    fs::remove(fs::path{folder} / archive.first, ignored);
+  done = write_files(folder, archives);
+  if (!done)
+    for (const host_layout& host : std::span{cluster.hosts}.subspan(first_new))
+      fs::remove_all(fs::path{folder} / "hosts" / host.entry.name, ignored);
+  return done;
 }
 
 std::string add_operator_addresses(const std::string& folder, const cluster_layout& cluster) {

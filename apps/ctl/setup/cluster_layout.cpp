@@ -63,7 +63,9 @@ exchanges: []
 )";
 
 constexpr std::string_view cluster_file =
-    R"(# What all nodes of {name} share. Push it with: cafctl config apply cluster.yaml --cluster
+    R"(# What all nodes of {name} share. The hosts' archives push it as `cluster init` wrote it.
+# Once they are installed, push a change with: cafctl config apply cluster.yaml --cluster
+# A new exchange, `url` or `auth` is accepted only if you run that on a host.
 apiVersion: caf-node/v1
 kind: Cluster
 
@@ -162,15 +164,6 @@ std::string clash_of(const host_layout& host, const std::vector<host_layout>& al
   return {};
 }
 
-/// The deepest folder that all hosts' folders are in.
-std::string common_folder(const cluster_layout& cluster) {
-  std::string folder = cluster.hosts.front().folder;
-  for (const host_layout& host : cluster.hosts)
-    while (!(host.folder + "/").starts_with(folder + "/"))
-      folder.resize(folder.rfind('/'));
-  return folder;
-}
-
 /// Sets CAF_ADDR to `addresses`, followed by the cluster's hosts that are not among them.
 std::string address_line(std::vector<std::string> addresses, const cluster_layout& cluster) {
   for (const host_layout& host : cluster.hosts)
@@ -239,17 +232,30 @@ std::string node_file_text(const cluster_layout& cluster, const host_layout& hos
       arg("advertise", endpoint(entry.address, entry.port)), arg("voters", cluster.voters), arg("seeds", seeds));
 }
 
+std::string gateway_file_text(const host_layout& host) {
+  return fmt::format("CAF_GATEWAY=wss://{}\nCAF_GATEWAY_CA={}/ca.crt\n",
+                     endpoint(host.entry.address, host.gateway_port), host.folder);
+}
+
 bool spans_regions(const cluster_layout& cluster) {
   return std::ranges::any_of(
       cluster.hosts, [&](const host_layout& host) { return host.entry.region != cluster.hosts.front().entry.region; });
 }
 
-std::string cluster_file_text(const cluster_layout& cluster) {
+std::string common_folder(const cluster_layout& cluster) {
+  std::string folder = cluster.hosts.front().folder;
+  for (const host_layout& host : cluster.hosts)
+    while (!(host.folder + "/").starts_with(folder + "/"))
+      folder.resize(folder.rfind('/'));
+  return folder;
+}
+
+std::string cluster_file_text(const cluster_layout& cluster, const std::string& url) {
   auto text = fmt::format(fmt::runtime(cluster_file), fmt::arg("name", cluster.name));
   for (const auto venue : cluster.venues) {
     // The name of a pool is unique among all exchanges.
     const auto pool = venue == cluster.venues.front() ? "quotes" : fmt::format("{}-quotes", conf::word_of(venue));
-    text += exchange_text(venue, {}, common_folder(cluster), pool);
+    text += exchange_text(venue, url, common_folder(cluster), pool);
     text += fmt::format(fmt::runtime(pool_keys), cluster.hosts.size());
     text += spans_regions(cluster) ? direct_key : "";
   }
@@ -293,14 +299,11 @@ std::vector<std::string> deploy_commands(const host_layout& host, const std::str
   const auto remote = is_ipv6(entry.address) ? "[" + entry.address + "]:" : entry.address + ":";
   const bool is_ambiguous =
       !folder.starts_with('/') && (folder.starts_with('-') || folder.find(':') != std::string::npos);
-  const auto from = shell_word(fmt::format("{}{}/hosts/{}", is_ambiguous ? "./" : "", folder, entry.name));
-  const auto copy = conf::is_loopback_address(entry.address) ? fmt::format("cp -r {} .", from)
-                                                             : fmt::format("scp -r {} {}", from, shell_word(remote));
-  if (host.folder == service_folder)
-    return {copy, fmt::format("sudo install -g caf-node -m 0640 -t {1} {0}/*", entry.name, host.folder),
-            "sudo systemctl enable --now caf-node"};
-  return {copy, fmt::format("install -D -m 0600 -t {1} {0}/*", entry.name, host.folder),
-          fmt::format("caf-node --config {0}/node.yaml --state {0}/state", host.folder)};
+  const auto from = shell_word(fmt::format("{}{}/archives/{}.run", is_ambiguous ? "./" : "", folder, entry.name));
+  const auto install = fmt::format("{}sh {}.run", host.folder == service_folder ? "sudo " : "", entry.name);
+  if (conf::is_loopback_address(entry.address))
+    return {fmt::format("cp {} .", from), install};
+  return {fmt::format("scp {} {}", from, shell_word(remote)), fmt::format("ssh -t {} {}", entry.address, install)};
 }
 
 std::string shell_word(const std::string& text) {

@@ -46,11 +46,18 @@ add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const la
 
 [[nodiscard]] std::string node_file_text(const cluster_layout& cluster, const host_layout& host);
 
+/// The variables that lead a strategy on this host to its gateway.
+[[nodiscard]] std::string gateway_file_text(const host_layout& host);
+
 /// Whether a commit has to cross between regions, which is too long for an order to wait.
 [[nodiscard]] bool spans_regions(const cluster_layout& cluster);
 
-/// A configuration to start from: a pool on each venue's testnet. It is direct if the cluster spans regions.
-[[nodiscard]] std::string cluster_file_text(const cluster_layout& cluster);
+/// The deepest folder that all hosts' folders are in. The exchanges' key files are there.
+[[nodiscard]] std::string common_folder(const cluster_layout& cluster);
+
+/// A configuration to start from: a pool on each venue's testnet, or at `url`. It is direct if the cluster spans
+/// regions.
+[[nodiscard]] std::string cluster_file_text(const cluster_layout& cluster, const std::string& url);
 
 /// The configuration of a node without a cluster, with one connection. An empty `url` means the venue's testnet.
 /// `folder` has the key's files, and is an absolute path.
@@ -67,7 +74,7 @@ add_hosts(cluster_layout cluster, const std::vector<host_entry>& hosts, const la
 [[nodiscard]] std::optional<std::string> with_all_addresses(const std::string& environment,
                                                             const cluster_layout& cluster);
 
-/// The three commands that deploy a host from `folder`: the first runs here, the others on the host.
+/// The two commands that copy a host's archive from `folder`, and install it there.
 [[nodiscard]] std::vector<std::string> deploy_commands(const host_layout& host, const std::string& folder);
 
 /// `text` as one word of a shell command.

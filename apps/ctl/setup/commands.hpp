@@ -20,7 +20,13 @@ struct cluster_request {
   bool listen_all = false;
   std::uint32_t voters = 0; // 0: three if there are as many hosts, else one
   std::uint32_t days = 365;
-  std::vector<std::string> venues{"deribit"}; // of the first configuration
+  std::string package_file; // for the archives to install; empty: the hosts have the programs
+  // The rest is for the first configuration.
+  std::vector<std::string> venues; // empty: the trial's, or else Deribit
+  std::string url;                 // empty: the venue's testnet
+  std::string key_folder;
+  bool asks_for_key = false;
+  bool is_from_trial = false;
 };
 
 /// The venue that a value of `--venue` names.

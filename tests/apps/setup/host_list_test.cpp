@@ -47,7 +47,7 @@ SCENARIO("a quoted note may have line breaks, and a stray quote swallows no host
   const std::string first = "name,region,address,notes\r\na,x,10.0.0.7,";
   CHECK(file_outcome(first + "\"rack #4,\r\n\r\nsee wiki.example.com\"\r\nb,x,10.0.0.8,\r\n") ==
         "a/x/10.0.0.7:7700 b/x/10.0.0.8:7700 ");
-  CHECK(file_outcome(first + "\"two\nlines\"\nb_1,x,10.0.0.8,").starts_with("hosts:4:"));
+  CHECK(file_outcome(first + "\"two\nlines\"\nb.1,x,10.0.0.8,").starts_with("hosts:4:"));
   for (const char* rest : {"\"open\nb,x,10.0.0.8,closed\"", "\"open\nto the end"})
     CHECK(file_outcome(first + rest).starts_with("hosts:2:1: error: a quote is not closed"));
 }
@@ -56,7 +56,7 @@ SCENARIO("a bad line and a duplicate are named with their place") {
   for (const auto& [line, said] :
        std::vector<std::pair<std::string, std::string>>{{"b x", "this has 2"},
                                                         {"b x 10.0.0.8 1 2", "this has 5"},
-                                                        {"b_1 x 10.0.0.8", "'b_1' cannot be the name of a node"},
+                                                        {"b.1 x 10.0.0.8", "'b.1' cannot be the name of a node"},
                                                         {"b 10.0.0.8 x", "cannot be the name of a region"},
                                                         {"b cluster 10.0.0.8", "cannot be called"},
                                                         {"b x 10.0.0.256", "not an IP address"},
@@ -116,6 +116,14 @@ SCENARIO("cells may have blanks and quotes, be empty, or hold notes") {
   CHECK(file_outcome("a,x,10.0.0.7,note,7701").find("'note' is not a port") != std::string::npos);
 }
 
+SCENARIO("a provider's JSON is read by the titles of a table, and its other fields are ignored") {
+  CHECK(file_outcome(R"({"total": 2, "instances": [
+      {"id": "7f", "label": "A", "region": "eu_central", "main_ip": "10.0.0.7", "tags": ["x"], "os": {"name": "b"}},
+      {"id": "80", "label": "b", "region": "New York", "main_ip": "10.0.0.8"}]})") ==
+        "a/eu-central/10.0.0.7:7700 b/new-york/10.0.0.8:7700 ");
+  CHECK(file_outcome("[\n{\"name\": \"a\", \"ip\": \"10.0.0.7\"}]").starts_with("hosts:2:1: error: the region is"));
+}
+
 SCENARIO("hosts and reported faults are bounded") {
   std::string hosts, junk;
   for (std::size_t number = 1; number <= hosts_max + 1; ++number)
@@ -156,6 +164,7 @@ SCENARIO("what a user typed stays one word in the printed commands") {
   for (const char* folder : {"relative", "/a b", "/a;b", "/a:b", "/"})
     CHECK(!laid_out("a x 10.0.0.7", {folder}));
   const auto host = laid_out("a x fd00::7").value().hosts[0];
-  CHECK(deploy_commands(host, "it's $HOME").front() == R"(scp -r 'it'\''s $HOME/hosts/a' '[fd00::7]:')");
-  CHECK(deploy_commands(host, "-x").front().starts_with("scp -r ./-x/"));
+  CHECK(deploy_commands(host, "it's $HOME") ==
+        std::vector<std::string>{R"(scp 'it'\''s $HOME/archives/a.run' '[fd00::7]:')", "ssh -t fd00::7 sudo sh a.run"});
+  CHECK(deploy_commands(host, "-x").front().starts_with("scp ./-x/"));
 }

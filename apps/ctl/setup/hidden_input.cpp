@@ -1,4 +1,4 @@
-#include "apps/ctl/init/hidden_input.hpp"
+#include "apps/ctl/setup/hidden_input.hpp"
 
 #include "apps/ctl/last_words.hpp"
 #include "runtime/base/spelling.hpp"
