@@ -33,6 +33,18 @@ ENTRY = """  - name: {venue}
     connections:
       - {{name: {pool}, account: pooled{rules}}}
 """
+TRIAL_ENTRY = """  - name: {venue}
+    venue: {venue}
+    url: {{host: 127.0.0.1, port: {port}, tls: false}}
+    auth: {{method: none}}
+    connections:
+      - name: quotes
+        account: pooled
+        auth: {{client_id: sim-key-1, client_secret: {{from: env, name: CAF_POOL_SECRET}}{auth}}}
+        count: 4
+        pool: {{durability: direct}}
+      - {{name: prices, channels: [{ticker}]}}
+"""
 POOL_RULES = ", count: 3, pool: {durability: direct}"
 
 
@@ -42,6 +54,8 @@ class Exchange(NamedTuple):
     title: str
     site: str  # as the shim calls it
     pool: str
+    instrument: str
+    ticker: str  # the channel of that instrument
     auth: str = ""  # beside the key and its secret
     settings: tuple[str, ...] = ()  # of the simulator
 
@@ -58,10 +72,12 @@ class Exchange(NamedTuple):
 DERIBIT_PER_SECOND, DERIBIT_BURST = 20, 50
 DERIBIT_TIER = ("--set", f"matching_per_second={DERIBIT_PER_SECOND}", "--set", f"matching_burst={DERIBIT_BURST}")
 # All nodes dial from one address here, so OKX's limit on that is off.
-EXCHANGES = (Exchange("Deribit", "exchange", "quotes", "", DERIBIT_TIER), Exchange("Bybit", "singapore", "usdt"),
-             Exchange("OKX", "hong-kong", "swaps", ", passphrase: {from: env, name: CAF_OKX_PASSPHRASE}",
-                      ("--set", "address_dials_max=0")),
-             Exchange("Binance", "tokyo", "perps"))
+EXCHANGES = (Exchange("Deribit", "exchange", "quotes", "BTC-PERPETUAL", "ticker.BTC-PERPETUAL.100ms", "", DERIBIT_TIER),
+             Exchange("Bybit", "singapore", "usdt", "BTCUSDT", "tickers.BTCUSDT"),
+             Exchange("OKX", "hong-kong", "swaps", "BTC-USDT-SWAP", "tickers.BTC-USDT-SWAP",
+                      ", passphrase: {from: env, name: CAF_OKX_PASSPHRASE}", ("--set", "address_dials_max=0")),
+             Exchange("Binance", "tokyo", "perps", "BTCUSDT", "btcusdt@ticker"))
+BY_VENUE = {each.venue: each for each in EXCHANGES}
 
 
 class OwnConnections(NamedTuple):
@@ -88,6 +104,13 @@ def document(kind: str, ports: Sequence[int], own: OwnConnections, has_pools: bo
         text += ENTRY.format(venue=each.venue, port=port, auth=each.auth, pool=each.pool,
                              rules=POOL_RULES if has_pools else "")
     return text
+
+
+def trial_document(kind: str, exchange: Exchange, port: int) -> str:
+    if exchange is EXCHANGES[0]:
+        return document(kind, [port], WATCHER)
+    return HEAD.format(kind=kind) + TRIAL_ENTRY.format(venue=exchange.venue, port=port, auth=exchange.auth,
+                                                       ticker=exchange.ticker)
 
 
 def node_sections(nodes: Mapping[str, tuple[Sequence[int], OwnConnections]]) -> str:

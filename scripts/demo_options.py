@@ -36,6 +36,7 @@ def read_arguments() -> argparse.Namespace:
     parser.add_argument("--bin", required=True, type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--libexec", type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--trial", help=argparse.SUPPRESS)  # a region, which caf-node has checked
+    parser.add_argument("--trial-venue", default="", help=argparse.SUPPRESS)  # empty: that of the running trial
     parser.add_argument("--dir", type=pathlib.Path, metavar="FOLDER",
                         help="The folder for state and logs; by default caf-node-demo-UID in the temporary folder")
     parser.add_argument("--seed", type=int, default=1, metavar="N", help="The random seed of the simulated markets")

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import traceback
 
+import demo_config
 import demo_options
 import demo_paths
 import demo_trial_monitor
@@ -31,8 +32,10 @@ def node_command(folder: TrialFolder, member: Member, others: list[Member], log:
 def introduction(folder: TrialFolder, member: Member, others: list[Member], log: pathlib.Path,
                  has_address: bool) -> str:
     cafctl, chaos = (demo_paths.typed(folder.binaries / each) for each in ("cafctl", "caf-chaos"))
+    exchange, guide = folder.exchange(), demo_paths.shown(demo_paths.MANUAL / "guides/deploy.md")
+    venue = "" if exchange is demo_config.EXCHANGES[0] else f" --venue {exchange.venue}"
     lines = [f"{member.name} (pid {member.pid}) is a node of a local trial: on this machine only, against a simulated "
-             "Deribit."]
+             f"{exchange.title}."]
     if not others:
         lines.append("It is the first node, so the trial starts empty.")
     if twins := [each.name for each in others if each.region == member.region]:
@@ -44,10 +47,10 @@ def introduction(folder: TrialFolder, member: Member, others: list[Member], log:
         *lines,
         f"look        {cafctl} sup tree",
         f"push        {cafctl} config set --cluster restart.intensity=10",
-        f"break       {chaos} run kill-every-actor --addr",
+        f"break       {chaos} run kill-every-actor{venue} --addr",
         f"trade       {demo_paths.typed(folder.binaries / 'caf-node')} maker",
         f"strategies  CAF_GATEWAY=127.0.0.1:{member.gateway_port}",
-        f"real hosts  {cafctl} cluster init; see {demo_paths.shown(demo_paths.MANUAL / 'guides/deploy.md')}",
+        f"real hosts  {cafctl} cluster init --from-trial; see {guide}",
         f"log         {log}",
         "stop        Ctrl-C; the simulator and all state go with the last node", ""])
 
@@ -69,7 +72,7 @@ def start_monitor(folder: TrialFolder, member: Member, lock: int) -> None:
         os._exit(0)
 
 
-def become_node(binaries: pathlib.Path, region: str) -> int:
+def become_node(binaries: pathlib.Path, region: str, venue: str) -> int:
     """Returns only if the node cannot be started, with an exit code."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     try:
@@ -82,13 +85,14 @@ def become_node(binaries: pathlib.Path, region: str) -> int:
         has_address = bool(os.environ.get("CAF_ADDR"))
         demo_options.drop_foreign_variables()
         folder = TrialFolder(binaries)
-        member, others, lock = folder.join(region)
+        member, others, lock = folder.join(region, venue)
         log = demo_paths.fresh_log(folder.path, member.name)
         demo_trial_monitor.write_line(introduction(folder, member, others, log, has_address))
         start_monitor(folder, member, lock)
         os.set_inheritable(lock, True)
         command = node_command(folder, member, others, log)
         os.execve(command[0], command, {**os.environ, "CAF_POOL_SECRET": folder.simulator_token.read_text("ascii"),
+                                        "CAF_OKX_PASSPHRASE": demo_config.ENVIRONMENT["CAF_OKX_PASSPHRASE"],
                                         "CAF_NODE_GATEWAY_PORT": str(member.gateway_port)})
     except (TrialError, OSError, subprocess.CalledProcessError) as error:
         print(f"caf-node: the local trial cannot start this node: {error}", file=sys.stderr)

@@ -147,13 +147,19 @@ class TrialFolder:
         """Of the exchange, and of its control API."""
         return json.loads((self.run / "simulator.json").read_text(encoding="utf-8"))
 
-    def join(self, region: str) -> tuple[Member, list[Member], int]:
+    def exchange(self) -> demo_config.Exchange:
+        return demo_config.BY_VENUE[(self.run / "venue").read_text(encoding="utf-8")]
+
+    def join(self, region: str, venue: str) -> tuple[Member, list[Member], int]:
         """Makes this process a member. Also gives the nodes that run already, and the lock that it must keep open."""
         make_own_folder(self.path.parent, 0o022)
         make_own_folder(self.path, 0o077)
         with locked(self.path):
             if not (others := self.running()):
-                self._begin()
+                self._begin(demo_config.BY_VENUE[venue or "deribit"])
+            elif venue and venue != self.exchange().venue:
+                raise TrialError(f"it runs against {self.exchange().title}; leave --venue out, or stop all its nodes "
+                                 "first", os.EX_CONFIG)
             member = self._choose_member(region)
             regions.cluster_plan(self.binaries, self.run, []).make_certificates([member])
             (self.run / member.name).mkdir(mode=0o700, exist_ok=True)
@@ -176,7 +182,7 @@ class TrialFolder:
         if not self.running():
             shutil.rmtree(self.run, ignore_errors=True)
 
-    def _begin(self) -> None:
+    def _begin(self, exchange: demo_config.Exchange) -> None:
         """The simulator starts empty, so the nodes do too."""
         self.simulator_lock.touch()
         with locked(self.simulator_lock):  # the last trial's simulator may still be stopping
@@ -186,9 +192,10 @@ class TrialFolder:
         reserved: set[int] = set()
         ports = [take_port(reserved), take_port(reserved)]
         replace_text(self.run / "simulator.json", json.dumps(ports))
+        replace_text(self.run / "venue", exchange.venue)
         demo_paths.write_token(self.simulator_token)
         for file, kind in ((self.node_file, "Node"), (self.cluster_file, "Cluster")):
-            replace_text(file, demo_config.document(kind, ports[:1], demo_config.WATCHER))
+            replace_text(file, demo_config.trial_document(kind, exchange, ports[0]))
 
     def _choose_member(self, region: str) -> Member:
         """A stopped node of the region comes back, with its name, its state and the ports that are still free."""

@@ -25,7 +25,7 @@ def read_command(words: list[str]) -> list[str]:
         "each node, until Ctrl-C.")
     parser.add_argument("command", nargs="*", metavar="COMMAND",
                         help="Your own strategy, after `--`; by default the example market maker")
-    return parser.parse_args(words).command or demo_cluster.maker_command(*demo_cluster.MAKER_OPTIONS)
+    return parser.parse_args(words).command
 
 
 def await_key(folder: TrialFolder) -> pathlib.Path:
@@ -105,6 +105,7 @@ def serve(binaries: pathlib.Path, words: list[str]) -> int:
             raise TrialError("no local trial runs; start it with `caf-node --region tokyo`")
         if not try_lock(os.open(folder.run / f"{KEY}.runners", os.O_RDONLY | os.O_CREAT, 0o600)):
             raise TrialError("`caf-node maker` runs already; stop that one first")
+        command = command or demo_cluster.maker_command(folder.exchange().instrument, *demo_cluster.MAKER_OPTIONS)
         runners = Runners(folder, await_key(folder), command)
         cafctl = demo_paths.typed(binaries / "cafctl")
         demo_parts.say(f"look        {cafctl} program ls;  {cafctl} order ls\n"

@@ -56,7 +56,7 @@ class Simulator:
             if self.part and not self.is_announced:
                 cause = self._log(self.part).strip().rpartition("\n")[2]
                 replace_text(self.folder.simulator_status, f"waiting for the simulator, which cannot start: {cause}")
-            command = demo_config.EXCHANGES[0].command(self.folder.binaries, *self.folder.simulator_ports())
+            command = self.folder.exchange().command(self.folder.binaries, *self.folder.simulator_ports())
             command += ["--control-token-file", str(self.folder.simulator_token), "--private"]
             self.part = demo_parts.Part("exchange-sim", command, demo_paths.fresh_log(self.folder.path, "exchange-sim"))
             self.is_announced = False

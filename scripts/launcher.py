@@ -323,7 +323,7 @@ class launch:
 def main():
     arguments = demo_options.read_arguments()
     if arguments.trial:
-        return demo_trial.become_node(arguments.bin.resolve(), arguments.trial)
+        return demo_trial.become_node(arguments.bin.resolve(), arguments.trial, arguments.trial_venue)
     if arguments.maker is not None:
         return demo_trial_maker.serve(arguments.bin.resolve(), arguments.maker)
     started = launch(arguments)

@@ -5,6 +5,7 @@
 #include "apps/node/own_machine.hpp"
 #include "apps/node/supervisor_check.hpp"
 #include "conf/egress_check.hpp"
+#include "conf/list_rows.hpp"
 #include "conf/secret_values.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
@@ -16,7 +17,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <sstream>
-#include <string_view>
 #include <system_error>
 
 namespace cafnode::node {
@@ -101,14 +101,20 @@ exit_code run_with_state(const conf::loaded& config, node_options options) {
   return run_node(config, options);
 }
 
-int start(const conf::loaded& config, const node_options& options) {
+/// `venue` is that of the local trial; empty: it was not named.
+int start(const conf::loaded& config, const node_options& options, const std::string& venue) {
   const auto setting = ordinary_setting(options);
   if (setting.empty() && !options.overrides.empty()) {
     const auto wrong = why_not_reached(config.config);
     if (!wrong)
-      return run_demo({"--trial", config.config.region});
+      return run_demo({"--trial", config.config.region, "--trial-venue", venue});
     std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
     return static_cast<int>(exit_code::bad_config);
+  }
+  if (!venue.empty()) {
+    std::fprintf(stderr, "caf-node: --venue is for the local trial: run `caf-node --region tokyo --venue %s`%s%s\n",
+                 venue.c_str(), setting.empty() ? "" : " without ", setting.c_str());
+    return static_cast<int>(exit_code::usage);
   }
   const auto code = run_with_state(config, options);
   const bool has_key = is_set("CAF_DERIBIT_CLIENT_ID") && is_set("CAF_DERIBIT_CLIENT_SECRET");
@@ -117,7 +123,7 @@ int start(const conf::loaded& config, const node_options& options) {
   return static_cast<int>(code);
 }
 
-int run(const node_options& options) {
+int run(const node_options& options, const std::string& venue) {
   if (options.what == node_options::what::print_schema)
     return print_text(conf::schema_to_markdown());
   auto config = load(options);
@@ -143,7 +149,7 @@ int run(const node_options& options) {
   case node_options::what::print_config:
     return print_text(conf::hide_secrets(conf::print_config(config, options.show_origin)));
   default:
-    return start(config, options);
+    return start(config, options, venue);
   }
 }
 
@@ -161,6 +167,21 @@ void add_path_options(CLI::App& app, node_options& options) {
                  "The folder for a counter that detects a state folder put back from an old copy. It must lie outside "
                  "the state folder; by default it is in memory, in the runtime folder")
       ->check(check_text);
+}
+
+void add_trial_options(CLI::App& app, std::string& venue) {
+  const auto& venues = conf::words_of(conf::venue{});
+  app.add_option("--venue", venue, "The simulated exchange of a new local trial; by default deribit")
+      ->transform(CLI::IsMember(std::vector<std::string>(venues.begin(), venues.end()), CLI::ignore_case));
+  // Only listed here: main() hands them their arguments unread.
+  app.add_subcommand("demo", "Run a cluster against simulated exchanges on this machine")
+      ->preparse_callback([](std::size_t) {
+        throw CLI::ValidationError{"demo", "must come first: caf-node demo --help"};
+      });
+  app.add_subcommand("maker", "Run the example strategy, or your own after `--`, as a program of the local trial")
+      ->preparse_callback([](std::size_t) {
+        throw CLI::ValidationError{"maker", "must come first: caf-node maker --help"};
+      });
 }
 
 int parse_and_run(int argc, char** argv) {
@@ -191,15 +212,9 @@ int parse_and_run(int argc, char** argv) {
   for (std::size_t i = 0; i < std::size(flags); ++i)
     app.add_option(flags[i].name, values[i], flags[i].help)->check(check_text);
   app.get_option("--seed")->join(',');
-  // Only listed here: main() hands it its arguments unread.
-  app.add_subcommand("demo", "Run a cluster against simulated exchanges on this machine")
-      ->preparse_callback([](std::size_t) {
-        throw CLI::ValidationError{"demo", "must come first: caf-node demo --help"};
-      });
-  app.add_subcommand("maker", "Run the example strategy, or your own after `--`, as a program of the local trial")
-      ->preparse_callback([](std::size_t) {
-        throw CLI::ValidationError{"maker", "must come first: caf-node maker --help"};
-      });
+  app.get_option("--region")->transform([](const std::string& typed) { return conf::hyphenated(typed); });
+  std::string venue;
+  add_trial_options(app, venue);
   try {
     refuse_empty(argc, argv);
     app.parse(argc, argv);
@@ -219,7 +234,7 @@ int parse_and_run(int argc, char** argv) {
     options.state_folder = options.state_folder.substr(0, options.state_folder.find(':')); // systemd lists all of them
   using what = enum node_options::what;
   options.what = check ? what::check_config : print ? what::print_config : schema ? what::print_schema : what::run;
-  return run(options);
+  return run(options, venue);
 }
 
 } // namespace

@@ -246,7 +246,7 @@ def other_calls_are_no_trial(binaries, market):
         example = (pathlib.Path(__file__).resolve().parents[2] / "conf/node.yaml").read_text()
         (trial.folder / "node.yaml").write_text(example.replace("9443", str(market.port)))
         refused("CAF_DERIBIT_CLIENT_ID is not set", "tokyo", "--config", "node.yaml")
-        for region in ("../tokyo", "new york", "cluster", "egress"):
+        for region in ("../tokyo", "st.gallen", "cluster", "egress"):
             refused("region", region)
         (trial.folder / "caf-node").mkdir(mode=0o700, exist_ok=True)
         trial.state.parent.symlink_to(trial.folder)
@@ -268,6 +268,36 @@ def other_calls_are_no_trial(binaries, market):
         expect("one cluster" in trial.cafctl("node", "ls", code=2), "cafctl chose between a trial and another node")
 
 
+def each_venue_has_a_trial(binaries, _):
+    for venue in ("bybit", "okx", "binance"):
+        with Trial(binaries) as trial:
+            trial.start("New York", "--venue", venue).says(f"new-york-1 .* --venue {venue} --addr")
+            other = trial.start("tokyo", "--venue", "deribit")
+            expect(other.process.wait(PATIENCE_SECONDS) == 78 and "leave --venue out" in other.output(), other.output())
+            trial.start_cluster(("tokyo", "eu_central"))
+            expect(set(trial.nodes()) == {"new-york-1", "tokyo-1", "eu-central-1"}, f"it has {trial.nodes()}")
+            trial.run([binaries / "caf-node", "maker"], PATH=os.environ["PATH"]).says("a copy has started")
+            wait_for(f"the maker quotes at {venue}", lambda: trial.cafctl("order", "ls").count(" open") >= 2)
+            wait_for("prices arrive", lambda: re.search(r"prices +\S+ +live", trial.cafctl("conn", "ls")))
+
+
+def pushed_settings_go_on_to_hosts(binaries, _):
+    init = ("cluster", "init", "desk", "--from-trial", "a,tokyo,10.0.0.7", "b,paris,10.0.0.8")
+    with Trial(binaries) as trial:
+        expect("no local trial" in trial.cafctl(*init, code=3), "a missing trial is not named")
+        trial.start("tokyo", "--venue", "okx").says("waiting for 2 more")
+        trial.start_cluster(REGIONS[1:])
+        trial.cafctl("config", "set", "--cluster", "restart.intensity=10", "supervisors.cluster/pools.period=2m",
+                     "pool.durability=quorum", "connections.prices.channels=[trades.BTC-USDT-SWAP]")
+        said = trial.cafctl(*init)
+        expect(re.search(r"Left out.*: exchanges.okx.connections.prices\n", said) and "direct" not in said, said)
+        text = (trial.folder / "desk/cluster.yaml").read_text()
+        for wanted in ("intensity: 10", "period: 2m", "durability: quorum", "count: 2", "/etc/caf-node/okx.secret"):
+            expect(wanted in text, f"{wanted} is not in:\n{text}")
+        expect(not re.search(r"127\.0|sim-key|prices|POOL_SECRET", text), f"the simulator is still in:\n{text}")
+        trial.cafctl("config", "validate", "desk/cluster.yaml")
+
+
 def an_unfit_runtime_folder_is_passed_over(*_):
     with tempfile.TemporaryDirectory(prefix="trial-") as name:
         folder = pathlib.Path(name)
@@ -281,4 +311,5 @@ if __name__ == "__main__":
     check("local_trial", [three_commands_are_a_cluster, a_trial_that_was_killed_starts_empty,
                           a_region_twice_and_a_fourth_node, the_simulator_comes_back, retries_slow_down,
                           a_closed_terminal_stops_its_node, two_users_have_two_trials, other_calls_are_no_trial,
-                          an_unfit_runtime_folder_is_passed_over])
+                          an_unfit_runtime_folder_is_passed_over, each_venue_has_a_trial,
+                          pushed_settings_go_on_to_hosts])
