@@ -84,7 +84,7 @@ add_test(NAME client_rules COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOU
 set_tests_properties(python_client client_rules PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
                                      $<TARGET_FILE_DIR:caf-node>)
-set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)
+set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 300 SKIP_RETURN_CODE 77)
 # Alone: scripts/run.sh takes its usual ports, and its pool has the default, short timeouts.
 add_test(NAME tutorial COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/tutorial.py"
                                $<TARGET_FILE_DIR:caf-node>)

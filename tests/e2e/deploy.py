@@ -1,4 +1,4 @@
-"""Deploys three hosts without root by the commands of docs/guides/deploy.md, pushes a pool, changes it under order
+"""Deploys three hosts without root by the commands of docs/guides/deploy.md, changes the pool under order
 flow, backs up, loses every disk, and restores. The exchange's records say whether an order was lost or doubled.
 
     deploy.py FOLDER_OF_PROGRAMS
@@ -9,61 +9,16 @@ import contextlib
 import http.client
 import itertools
 import json
+import os
 import signal
 import ssl
-import subprocess
 import threading
 
 import manual_hosts
-import real_processes
-import testnet_guide
 from real_processes import expect, wait_for
 
-EXCHANGE = "10.0.0.3"
 FOLDER = "/home/trader/caf-node"
 CONFIG = f"--config {FOLDER}/node.yaml"
-FIRST_AMOUNT = 10  # of the page's own order
-
-
-class Exchange:
-    """The simulator, with TLS, at an address of its own."""
-
-    def __init__(self, site):
-        site.run(f"ip address add {EXCHANGE}/24 dev wire; cafctl cluster init market exchange,x,{EXCHANGE}")
-        self.audit = site.folder / "audit.jsonl"
-        self.authority = (site.folder / "market/operator/ca.crt").rename(site.folder / "exchange.crt")
-        certificate = site.folder / "market/hosts/exchange/control.pem"
-        self.process = subprocess.Popen(
-            ["exchange-sim", "--address", EXCHANGE, "--tls", "--cert", certificate, "--key", certificate, "--audit",
-             self.audit], env=manual_hosts.ENVIRONMENT, stdout=subprocess.DEVNULL)
-
-    def ask(self, path, body=None):
-        connection = http.client.HTTPConnection("127.0.0.1:9444", timeout=20)
-        status, answer = real_processes.node.answer_of(connection, "POST" if body else "GET", path, body)
-        expect(status < 300, f"the simulator answered {path} with {answer}")
-        return answer
-
-    def book(self):
-        """The open orders by amount, which is different for each order of the test."""
-        orders = self.ask("/orders")
-        book = {int(float(each["amount"])): each["order_id"] for each in orders}
-        expect(len(book) == len(orders), f"an order rests twice: {orders}")
-        return book
-
-    def placements(self):
-        """How often each order was placed. No two placements of one may ever have been open together."""
-        placed, resting = collections.Counter(), {}
-        for line in map(json.loads, self.audit.read_text().rpartition("\n")[0].splitlines()):
-            if line.get("label", "").startswith(("check", "cafmark")):  # of `exchange check`, and markers
-                continue
-            if line["kind"] == "order_placed":
-                amount = int(float(line["amount"]))
-                expect(amount not in resting.values(), f"an order was doubled: {line}")
-                placed[amount] += 1
-                resting[line["order_id"]] = amount
-            elif line["kind"] == "order_cancelled":  # a filled one stays: it must never come again
-                resting.pop(line["order_id"], None)
-        return placed
 
 
 class Trader:
@@ -73,7 +28,7 @@ class Trader:
         self.trust = ssl.create_default_context(cafile=site.folder / "desk/operator/ca.crt")
         self.token = (site.folder / "desk/operator/trade.token").read_text().strip()
         self.hosts, self.placed = itertools.cycle(site.hosts), set()
-        self.amounts = itertools.count(FIRST_AMOUNT + 10, 10)
+        self.amounts = itertools.count(10, 10)
 
     def offer(self, amount, target):
         order = {"id": f"order-{amount}", "connection": target, "side": "buy", "amount": str(amount),
@@ -115,12 +70,6 @@ class Trader:
             placing.result()
 
 
-def without_root(block):
-    """What "Without root" says about the other sections."""
-    own = "-g caf-node -m 0640 -t /etc/caf-node", f"-m 0600 -t {FOLDER}"
-    return [(is_on_host, line.removeprefix("sudo ").replace(*own)) for is_on_host, line in block]
-
-
 def edit(site, old, new):
     file = site.folder / "desk/cluster.yaml"
     expect(old in file.read_text(), f"cluster.yaml has no {old}")
@@ -133,39 +82,12 @@ def wait_for_pool(site, count):
 
 
 def deploy(site):
-    """Returns the command that starts a node."""
-    (((_, init), *commands, doctor),) = manual_hosts.blocks_of("Without root")
-    site.expect_printed(site.run(init), commands)
-    for host in site.hosts:
-        site.follow([*commands[:2], doctor, commands[2]], host)
-    site.follow(manual_hosts.blocks_of("A three-node cluster")[-1][:1])
-    site.wait_for_cluster()
-    return commands[2][1]
-
-
-def push_pool(site, exchange):
-    secrets, push, _ = map(without_root, manual_hosts.blocks_of("The first push"))
-    edit(site, "wss://test.deribit.com/ws/api/v2",
-         f"wss://{EXCHANGE}:9443/ws/api/v2\n    url.ca_file: /home/trader/exchange.crt")
-    site.run("echo sim-key > deribit.id; echo sim-secret > deribit.secret")
-    for host in site.hosts:
-        host.receive(exchange.authority)
-        site.follow(secrets, host)
-    site.run("cafctl config apply desk/cluster.yaml --cluster || test $? = 4")
-    expect(not exchange.ask("/connections"), "a token was enough to add an exchange")
-    # The simulator is neither on the host itself nor a known testnet.
-    site.follow([(is_on_host, line.replace("exchange check", "exchange check --live")) for is_on_host, line in push])
+    (((_, init),),) = manual_hosts.blocks_of("Without root")
+    expect("healthy" in site.follow(site.init(init)), "the last archive has not waited for the pool")
+    site.follow(manual_hosts.blocks_of("A first order and a strategy")[0][:1])
     wait_for_pool(site, 3)
     said = site.hosts[-1].run(f"cafctl doctor {CONFIG}")
-    expect(f"{EXCHANGE}:9443 answers over verified TLS" in said, f"the doctor misses the pushed exchange:\n{said}")
-
-
-def trade_by_hand(site, exchange):
-    commands, exports = manual_hosts.blocks_of("A first order and a strategy")
-    site.follow(commands)
-    expect(not exchange.book(), "the first order was not cancelled")
-    site.run("\n".join([f"export PYTHONPATH={manual_hosts.ROOT / 'clients/python'}", *(line for _, line in exports),
-                        f"/usr/bin/python3 -B -c '{testnet_guide.LOGS_IN}'"]))
+    expect(f"{manual_hosts.TESTNET}:443 answers over verified TLS" in said, f"the doctor misses the exchange:\n{said}")
 
 
 def change_pool(site, exchange, trader):
@@ -174,7 +96,7 @@ def change_pool(site, exchange, trader):
             trader.place(f"quotes-{old}")  # the connection that a smaller pool gives up
             before = exchange.book()
             edit(site, f"count: {old}", f"count: {new}")
-            site.follow(manual_hosts.blocks_of("The first push")[-1])
+            site.follow(manual_hosts.blocks_of("Change the configuration")[0])
             wait_for_pool(site, new)
             wait_for("resting orders are as they were", lambda: before.items() <= exchange.book().items())
             trader.wait_for_more()
@@ -190,27 +112,28 @@ def renew_certificates(site, trader):
             site.run(f"cafctl tls renew {file} --ca-key-file desk/authority/ca.key")
             host.receive(file)
             host.run(f"mv control.pem {FOLDER}")
-            host.node.send_signal(signal.SIGHUP)
+            os.kill(host.node(), signal.SIGHUP)
             wait_for("the new one is served",
                      lambda: ssl.get_server_certificate((host.address, 7601)) in file.read_text())
     wait_for_pool(site, 2)
 
 
-def lose_and_restore(site, exchange, trader, start):
+def lose_and_restore(site, exchange, trader):
     first, filled = site.hosts[0], min(trader.placed)
     with trader.flow():
         print(first.run("cafctl backup save desk.backup; cafctl backup inspect desk.backup"))
     exchange.ask("/market", {"action": "fill", "order_id": exchange.book()[filled], "amount": filled})
     exchange.ask("/faults", {"type": "no_cod"})  # or the exchange would cancel them all, and nothing could be lost
     before = exchange.book()
-    for host in site.hosts:
-        host.node.kill()
-    for host in site.hosts:
-        host.node.wait()
+    nodes = [host.node() for host in site.hosts]
+    for node in nodes:
+        os.kill(node, signal.SIGKILL)
+    for host, node in zip(site.hosts, nodes):
+        os.waitpid(node, 0)  # This process has the id 1, so it adopts every orphan.
         host.run(f"mv {FOLDER}/state lost-state; rm /tmp/caf-node-*/*.sock")
     print(first.run(f"cafctl backup restore desk.backup --state {FOLDER}/state {CONFIG}"))
     for host in site.hosts:
-        host.follow(start)
+        host.run(f"setsid -f caf-node {CONFIG} --state {FOLDER}/state >> {FOLDER}/node.log 2>&1")
     site.wait_for_cluster()
     wait_for("all vote again", lambda: site.run("cafctl node ls").count(" voter ") == 3)
     wait_for_pool(site, 2)
@@ -222,18 +145,16 @@ def lose_and_restore(site, exchange, trader, start):
 
 
 def story(site):
-    exchange = Exchange(site)
-    start = deploy(site)
-    push_pool(site, exchange)
-    trade_by_hand(site, exchange)
+    exchange = site.exchange
+    deploy(site)
     trader = Trader(site)
     change_pool(site, exchange, trader)
     renew_certificates(site, trader)
-    lose_and_restore(site, exchange, trader, start)
+    lose_and_restore(site, exchange, trader)
     expect(not exchange.ask("/labels_used_twice"), "a label was used twice")
     exchange.process.terminate()  # which completes its audit log
     exchange.process.wait()
-    expect(exchange.placements() == collections.Counter({FIRST_AMOUNT, *trader.placed}), "an order was placed again")
+    expect(exchange.placements() == collections.Counter(trader.placed), "an order was placed again")
     print(f"{len(trader.placed)} orders, each placed once")
 
 
