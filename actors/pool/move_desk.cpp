@@ -66,6 +66,12 @@ void move_desk::ask(move_request wanted, on_answer done) {
   const auto epoch = row.epoch;
   const auto cause =
       !names_node && returns_home(at_.tables(), row, wanted.node) ? move_cause::fitness : move_cause::asked;
+  if (const auto bound = orders_bound_to(at_.picture.state, name); bound != 0)
+    done = [bound, done = std::move(done)](order_outcome answer) {
+      if (answer.is_done())
+        answer.text += fmt::format("; cancelled with their session: {}", bound);
+      done(std::move(answer));
+    };
   keeper_.write(command::assign{name, epoch, wanted.node, cause, "a person asked for it", true});
   open_.emplace(name, open_move{std::move(wanted), std::move(done), epoch, at_.now()});
 }
