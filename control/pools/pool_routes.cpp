@@ -63,7 +63,7 @@ api::list<api::pool_connection_detail> describe_connections(const pool_picture& 
         .to = row->heir,
         .why = row->why,
         .trouble = row->node.empty() ? row->hindrance : row->said.trouble,
-        .order_latency_us = row->said.latency_us,
+        .order_latency_us = row->said.is_live ? row->said.latency_us : 0,
         .queue_wait_us = node != nullptr ? node->said.wait_of(name) : 0,
         .ends_with_session = pool::orders_bound_to(picture.state, name),
         .adopted = picture.state.adopted_orders(name),
