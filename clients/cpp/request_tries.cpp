@@ -36,9 +36,9 @@ error request_tries::result(const std::optional<error>& of_client) const {
     return of_client ? *of_client : last_.value_or(error{error_kind::refused, "not_live", "no node can be reached"});
   auto text = last_->text;
   if (last_->kind == error_kind::refused) {
-    constexpr std::string_view unsent = "nothing was sent";
-    if (const auto at = text.find(unsent); at != std::string::npos)
-      text.replace(at, unsent.size(), "it was not sent again");
+    for (const std::string_view unsent : {"nothing was sent", "this request has sent nothing"})
+      if (const auto at = text.find(unsent); at != std::string::npos)
+        text.replace(at, unsent.size(), "it was not sent again");
     text.insert(0, "a try has had no outcome, and may be carried out; then: ");
   }
   return {error_kind::unknown, last_->reason, text, "maybe"};

@@ -574,7 +574,10 @@ void order_router::give_up(job& one) {
   const auto& name = name_in(one.wanted.wish);
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
-  if (outlasts_answer(one, why.substr(0, why.find(": nothing was sent"))))
+  constexpr std::string_view unsent = ": nothing was sent";
+  const auto cause = why.substr(0, why.find(unsent));
+  const auto advice = why.substr(std::min(why.size(), cause.size() + unsent.size()));
+  if (outlasts_answer(one, cause))
     return;
   // An owner may have barred the ID or begun to cancel before it turned the request away.
   const auto has_taken_effect = [&] {
@@ -587,12 +590,11 @@ void order_router::give_up(job& one) {
   };
   if (one.out_under || one.heard || one.is_doubtful || one.command > at_.out.committed() || has_taken_effect() ||
       (is_place && at_.tables().claim_of(one.pool, name) != nullptr))
-    finish(one, answer_of(request_end::unknown, fmt::format("{}: it is not known what has become of {}{}",
-                                                            why.substr(0, why.find(": nothing was sent")),
+    finish(one, answer_of(request_end::unknown, fmt::format("{}: it is not known what has become of {}{}", cause,
                                                             name.empty() ? "this" : name, without_master())));
   else
     finish(one, answer_of(request_end::unavailable, one.hindrance.empty() ? refusal_reason::expired : one.reason,
-                          fmt::format("{}: this request has sent nothing{}", why, without_master())));
+                          fmt::format("{}: this request has sent nothing{}{}", cause, advice, without_master())));
 }
 
 void order_router::finish(job& one, order_outcome answer) {

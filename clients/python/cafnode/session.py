@@ -5,6 +5,7 @@ import contextlib
 import hashlib
 import hmac
 import logging
+import re
 import secrets
 import ssl
 import time
@@ -164,7 +165,7 @@ class Session:
                     self.welcome["ready"] = False
             await asyncio.sleep(PAUSE_SECONDS)
         if may_be_done:
-            last = problem.text.replace("nothing was sent", "it was not sent again")
+            last = re.sub("nothing was sent|this request has sent nothing", "it was not sent again", problem.text)
             raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {last}"
                           if isinstance(problem, Refused) else problem.text, "maybe")
         refusal = KeyLost if lease and problem.reason == "lease_ended" else Refused
