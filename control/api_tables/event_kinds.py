@@ -383,6 +383,7 @@ SUPERVISION = (
           Field("reason", REASON, "why the child has ended or is ended; `cause` may have the details"),
           optional("delay_ms", INTEGER, "only in `restart_scheduled` and `circuit_opened`: the wait until the start"),
           base=CHILD),
+    Event({"restart_asked": "An operator has asked for the restart of an actor. `subject` is its path."}),
     Event({"restart_completed": "All that a child's failure took down is up again. `cause` tells the whole course."},
           Field("reason", REASON, "why the child had ended"),
           Field("failed_incarnation", INTEGER, "the incarnation that had failed"),

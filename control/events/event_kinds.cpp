@@ -11,6 +11,7 @@
 #include "control/rollout/event_kinds.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/telemetry/to_event.hpp"
+#include "control/tree/restart_answer.hpp"
 #include "supervisors/words.hpp"
 
 #include <algorithm>
@@ -37,6 +38,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.emplace(telemetry::node_changed);
   kinds.emplace(telemetry::role_changed);
   kinds.emplace(cluster_alarm_kind);
+  kinds.emplace(restart_asked);
   kinds.emplace(alarm_acknowledged);
   kinds.emplace(alert_failed);
   kinds.emplace(login_refused);

@@ -2,6 +2,7 @@
 #include "control/generated/queries.hpp"
 #include "control/generated/tree.hpp"
 #include "control/request_reader.hpp"
+#include "control/tree/restart_answer.hpp"
 #include "control/tree/tree_history.hpp"
 #include "control/tree/tree_json.hpp"
 #include "runtime/base/actor_names.hpp"
@@ -156,6 +157,7 @@ void post_tree_restart(api_call& call) {
   const auto& row = found.value();
   if (const auto fault = why_not_restarted(row, asked.value().how))
     return call.fail(*fault);
+  call.views.events->publish({0, begun, std::string{restart_asked}, row.path, "an operator has asked for it", {}, {}});
   call.actions.restart({row.supervisor, row.child, asked.value().how}, deadline.value(),
                        [reply = call.reply, path = row.path, tree = call.views.tree, clock = call.views.clock,
                         begun](base::result<restart_done, action_failure> end) {
