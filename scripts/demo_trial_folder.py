@@ -187,8 +187,12 @@ class TrialFolder:
         ports = [take_port(reserved), take_port(reserved)]
         replace_text(self.run / "simulator.json", json.dumps(ports))
         demo_paths.write_token(self.simulator_token)
-        for file, kind in ((self.node_file, "Node"), (self.cluster_file, "Cluster")):
-            replace_text(file, demo_config.document(kind, ports[:1], demo_config.WATCHER))
+        # With a configured token, a page's login outlives the node that serves it.
+        demo_paths.write_token(self.run / "control.token")
+        token = json.dumps(str(self.run / "control.token"), ensure_ascii=False)
+        access = f"control:\n  tokens: {{operate: {token}, trade: {token}}}\n"
+        for file, kind, more in ((self.node_file, "Node", access), (self.cluster_file, "Cluster", "")):
+            replace_text(file, demo_config.document(kind, ports[:1], demo_config.WATCHER) + more)
 
     def _choose_member(self, region: str) -> Member:
         """A stopped node of the region comes back, with its name, its state and the ports that are still free."""
