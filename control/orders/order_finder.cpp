@@ -24,9 +24,9 @@ std::optional<order_holder> holder_of_waiting(const std::vector<order_holder>& h
   return std::nullopt;
 }
 
-/// A strategy knows its order by an ID that lacks the key.
-std::string hint_for_missing(const node_views& views, const std::vector<order_holder>& holders,
-                             const std::string& name) {
+/// A strategy knows its order by an ID that lacks the key. Gives the first few whole IDs that orders have.
+std::vector<std::string> ids_with_keys(const node_views& views, const std::vector<order_holder>& holders,
+                                       const std::string& name) {
   constexpr std::size_t names_max = 3;
   const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
   std::vector<std::string> names;
@@ -39,6 +39,12 @@ std::string hint_for_missing(const node_views& views, const std::vector<order_ho
     if (names.size() < names_max && std::ranges::any_of(holders, has_it))
       names.push_back(id);
   }
+  return names;
+}
+
+std::string hint_for_missing(const node_views& views, const std::vector<order_holder>& holders,
+                             const std::string& name) {
+  const auto names = ids_with_keys(views, holders, name);
   return names.empty() ? "cafctl order ls --all shows what there is"
                        : fmt::format("a strategy's order is named ID@KEY: did you mean {}?", fmt::join(names, " or "));
 }
@@ -120,6 +126,20 @@ reading<held_order> find_order_to_show(const node_views& views, const std::strin
       if (auto one = holder.orders->read(find_unnamed))
         return held_order{std::move(holder), std::move(*one)};
   return found;
+}
+
+std::optional<reading<held_order>> find_order_of_any_key(const node_views& views, const std::string& connection,
+                                                         const std::string& name) {
+  const auto ids = orders::on_trading_thread([&] { return ids_with_keys(views, order_holders(views), name); });
+  if (ids.empty())
+    return std::nullopt;
+  if (ids.size() == 1)
+    return find_order(views, connection, ids.front());
+  return reading<held_order>{base::failure{
+      api_fault{409,
+                "ambiguous",
+                fmt::format("several keys have an order {}: name {}", shown(name), fmt::join(ids, " or ")),
+                {}}}};
 }
 
 std::optional<api_fault> why_ambiguous(const node_views& views, const std::string& name) {

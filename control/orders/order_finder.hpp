@@ -24,6 +24,10 @@ struct held_order {
 [[nodiscard]] reading<held_order> find_order_to_show(const node_views& views, const std::string& connection,
                                                      const std::string& name);
 
+/// Finds a strategy's order by the ID that the strategy gave it. None: no key has such an order.
+[[nodiscard]] std::optional<reading<held_order>>
+find_order_of_any_key(const node_views& views, const std::string& connection, const std::string& name);
+
 /// The ID in the ledger of the order that a strategy knows by this `order_id`, or of an operator's exit for a key that
 /// has this bare ID. Any other name stays as it is.
 [[nodiscard]] std::string ledger_name(const node_views& views, const std::string& name);

@@ -4,6 +4,7 @@
 #include "control/generated/queries.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
+#include "control/orders/order_story.hpp"
 #include "control/orders/page_place.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
@@ -16,7 +17,6 @@
 #include <optional>
 #include <set>
 #include <tuple>
-#include <utility>
 #include <vector>
 
 namespace cafnode::control {
@@ -249,7 +249,9 @@ void get_order(api_call& call) {
   const auto connection = read_text(call.request, api::get_order::connection, text_kind::connection);
   if (!connection)
     return call.fail(connection.fault());
-  const auto found = find_order_to_show(call.views, connection.value(), ledger_name(call.views, call.name));
+  auto found = find_order_to_show(call.views, connection.value(), ledger_name(call.views, call.name));
+  if (!found && found.fault().code == "not_found" && has_flag(call.request, api::get_order::any_key))
+    found = find_order_of_any_key(call.views, connection.value(), call.name).value_or(std::move(found));
   if (!found)
     return call.fail(found.fault());
   const auto& holder = found.value().holder;
@@ -259,14 +261,14 @@ void get_order(api_call& call) {
   const bool is_one_order = holder.orders && holder.connection != holder.pool; // each part has edits of its own
   const auto edits = is_one_order ? holder.orders->read(edits_of) : orders::recent_edits{};
   // The ledger counts the node's own cancel of an order that seemed absent as a loss, and gives it the reason of one.
-  api::list<api::text> cancelled_as_absent;
+  std::vector<std::string> cancelled_as_absent;
   for (const auto& each : found.value().order.attempts) {
     const auto was_cancelling = [&report = each.report](const orders::ledger& book) {
       return book.losses().was_cancelling(report.label, report.updated_ms);
     };
     if (holder.orders && each.report.cause() == venues::cancel_cause::connection_lost &&
         holder.orders->read(was_cancelling))
-      cancelled_as_absent.add(each.report.order_id);
+      cancelled_as_absent.push_back(each.report.order_id);
   }
   const auto edit = [](const auto& each) {
     return api::order_edit{.at_ms = each.at_ms,
@@ -275,12 +277,20 @@ void get_order(api_call& call) {
                            .amount = each.amount,
                            .price = each.price};
   };
+  const auto line = [](const story_line& told) {
+    return api::story_line{
+        .at_ms = api::only_if(told.is_dated, told.at_ms), .step = word_of(told.step), .text = told.text};
+  };
+  const auto story = story_of(found.value().order, edits, cancelled_as_absent);
+  const auto waiting = waiting_text(found.value().order);
   call.answer(api::to_json(
       api::order_detail{.base = describe_whole_order(holder.connection, found.value().order, holder.is_gone()),
                         .edit_count = edits.count,
                         .edits = api::list_of(edits.last, edit),
                         .cancelled_as_absent = cancelled_as_absent,
-                        .connection_now = describe_phase(holder, call.views.clock->now())}));
+                        .connection_now = describe_phase(holder, call.views.clock->now()),
+                        .story = api::list_of(story, line),
+                        .waiting = api::unless_empty(waiting)}));
 }
 
 } // namespace cafnode::control

@@ -139,6 +139,12 @@ ORDER_CONNECTION = Object(
           "`cut_off`: this node is cut off from the log that has the orders; `removed`: no longer configured"),
     optional("in_phase_ms", INTEGER, "the time in this phase; absent for a removed connection"))
 
+STORY_LINE = Object(
+    "story_line", "Something that has happened to an order.",
+    Field("at_ms", OrNull(INTEGER), "Unix time; null if unknown"),
+    Field("step", Words("sent", "taken", "changed", "filled", "ended")),
+    Field("text", TEXT, "for a person"))
+
 ORDER_DETAIL = Object(
     "order_detail", "All that the node knows of an order.",
     Field("edit_count", INTEGER, "the number of all its edits, as far as `edits` remembers the order"),
@@ -149,6 +155,8 @@ ORDER_DETAIL = Object(
           "the exchange's IDs of recent attempts that the node cancelled by label, or to replace them; their "
           "`cancel_reason` is `cancel_on_disconnect`"),
     Field("connection_now", ORDER_CONNECTION),
+    Field("story", ListOf(STORY_LINE), "its attempts, edits and fills, oldest first"),
+    Field("waiting", OrNull(TEXT), "`waits_for` in words, as in `for its cancel`"),
     base=ORDER_WITH_ATTEMPTS)
 
 ORDER_PAGE = Object(
@@ -295,7 +303,9 @@ AREA = Area("Orders", (
                 "An `after` from before the node's restart gets 409 `stale`. The status is 503 `behind` while this "
                 "node's copy of the pools is not current."),
     Route("GET /api/v1/orders/{name}", "read", "get_order", "Shows an order with its attempts, fills and edits.",
-          {200: ORDER_DETAIL}, query=(WHICH_CONNECTION,),
+          {200: ORDER_DETAIL},
+          query=(WHICH_CONNECTION,
+                 optional("any_key", BOOLEAN, "if no order has that name, look for `NAME@KEY` with each key")),
           notes=f"NAME is {ANY_NAME}. Your own ID wins if a text is both. A name that matches two orders gets 409 "
                 "`ambiguous`. An order that is still queued for the rate limit gets 409 `waiting`."),
     Route("POST /api/v1/orders", "trade", "post_orders", "Places an order.", OUTCOMES,

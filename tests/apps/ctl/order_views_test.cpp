@@ -59,14 +59,9 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
   const value order = json_of(
       R"({"id":"hedge-7","connection":"a","side":"buy","instrument":"I","type":"limit","amount":"10","price":"100",)"
       R"("filled":"4","remainder":"6","state":"unknown","in_doubt":true,"after_loss":"restore","wanted":true,)"
-      R"("waits_for":"evidence","note":"","placed_ms":1000,"asked":{"amount":"10","price":"99"},)"
-      R"("connection_now":{"name":"a","phase":"closed","in_phase_ms":5000},)"
-      R"("attempts":[{"label":"a.1","order_id":"77","type":"limit","amount":"10","price":"100","filled":"4",)"
-      R"("state":"cancelled","cancel_reason":"cancel_on_disconnect","ended_by":"told","over":true,"planned_ms":1000,)"
-      R"("created_ms":1010,"updated_ms":3000},{"label":"a.2","order_id":"","type":"limit","amount":"6","price":"100",)"
-      R"("state":"unknown","ended_by":"none","in_doubt":true,"over":false,"planned_ms":4000,"valid_until_ms":9000,)"
-      R"("created_ms":0,"updated_ms":0}],)"
-      R"("fills":[{"trade_id":"t1","price":"100","amount":"4","fee":"0.1","fee_currency":"BTC","at_ms":2000}]})");
+      R"("waits_for":"evidence","note":"","connection_now":{"name":"a","phase":"closed","in_phase_ms":5000},)"
+      R"("story":[{"at_ms":1000,"text":"sent: 10 at 99, as a.1"},{"at_ms":null,"text":"changed since then"}],)"
+      R"("waiting":"for its cancel"})");
   CHECK(order_text(order, {}) ==
         "hedge-7  buy I 10 at 100  in doubt\n"
         "filled        4 of 10, 6 left\n"
@@ -74,13 +69,8 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
         "after a loss  what is left of it is placed again\n"
         "\n"
         "1970-01-01 00:00:01.000  sent: 10 at 99, as a.1\n"
-        "1970-01-01 00:00:01.010  the exchange took it as 77\n"
-        "                         changed since then to 10 at 100\n"
-        "1970-01-01 00:00:02.000  filled 4 at 100, fee 0.1 BTC, trade t1\n"
-        "1970-01-01 00:00:03.000  the exchange: cancelled, 4 filled: its connection was lost (cancel_on_disconnect)\n"
-        "1970-01-01 00:00:04.000  placed again, as a.2\n"
-        "now it waits for the exchange to say whether it has this order: its request was not answered; it cannot "
-        "arrive any more after 1970-01-01 00:00:09.000\n"
+        "                         changed since then\n"
+        "now it waits for its cancel\n"
         "a is closed for 5s: this is what was last known of it, and the exchange is asked before the connection is "
         "live again\n");
 }
@@ -94,24 +84,6 @@ SCENARIO("an order that is not wanted is called cancelled only if it was") {
   CHECK(says("filled", "it filled before the cancel"));
   for (const auto* state : {"filled", "open", "rejected", "unknown"})
     CHECK_FALSE(says(state, "it was cancelled"));
-}
-
-SCENARIO("the node's own cancel by label is no lost connection, and comes before the order that follows it") {
-  const auto text = order_text(json_of(R"({"cancelled_as_absent":["77"],"attempts":[
-    {"order_id":"77","cancel_reason":"cancel_on_disconnect","ended_by":"told","over":true,"updated_ms":3000},
-    {"order_id":"78","planned_ms":3000}],"wanted":true})"),
-                               {});
-  CHECK(text.find("cancel_on_disconnect") == std::string::npos);
-  CHECK(text.find("the node cancelled its label") < text.find("  placed again"));
-}
-
-SCENARIO("a split order whose parts are not all placed is not told as changed") {
-  const auto text = order_text(
-      json_of(R"({"id":"big","type":"limit","amount":"5","price":"9","asked":{"amount":"10","price":"9"},)"
-              R"("note":"distributed, and one part is told here: big::1 open","attempts":[{"label":"a.1"}]})"),
-      {});
-  CHECK(text.find("split: 10 at 9, and one part sent as a.1") != std::string::npos);
-  CHECK(text.find("changed since then") == std::string::npos);
 }
 
 SCENARIO("what came of a request is shown with the words that came with it") {

@@ -1,4 +1,5 @@
 #include "control/orders/order_json.hpp"
+#include "control/orders/order_story.hpp"
 #include "tests/control/orders/ledger_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -50,6 +51,72 @@ SCENARIO("the node's cancel of an order that seemed absent is told apart from a 
   ledger_rig::say(*alpha, ledger_rig::place(*alpha, "lost"), "78", state::cancelled, 0, "cancel_on_disconnect");
   CHECK(rig.ask("GET", "/api/v1/orders/absent")->at("/cancelled_as_absent") == R"(["77"])");
   CHECK(rig.ask("GET", "/api/v1/orders/lost")->at("/cancelled_as_absent") == "[]");
+}
+
+namespace {
+
+/// A buy of 10 at 99, which the exchange has cancelled with its connection after a fill of 4, and its second attempt.
+orders::intent order_placed_again() {
+  const auto whole = ledger_rig::whole;
+  orders::intent order;
+  order.placed_ms = 1000;
+  order.asked.amount = order.amount = whole(10);
+  order.asked.price = order.price = whole(99);
+  order.filled = whole(4);
+  order.attempts.resize(2);
+  auto &first = order.attempts[0], &second = order.attempts[1];
+  first.standing = orders::standing::over;
+  first.ending = orders::ending::told;
+  first.planned_ms = 1000;
+  first.report.label = "a.1";
+  first.report.order_id = "77";
+  first.report.state = state::cancelled;
+  first.report.filled = first.traded = whole(4);
+  first.report.cancel_reason = "cancel_on_disconnect";
+  first.report.created_ms = 1010;
+  first.report.updated_ms = 3000;
+  second.standing = orders::standing::in_doubt;
+  second.planned_ms = 3000;
+  second.valid_until_ms = 9000;
+  second.report.label = "a.2";
+  second.report.amount = whole(6);
+  second.report.price = whole(99);
+  order.fills.push_back({"t1", "77", 1, whole(99), whole(4), whole(1), "BTC", 2000});
+  return order;
+}
+
+std::string story_text(const orders::intent& order, const orders::recent_edits& edits = {},
+                       const std::vector<std::string>& cancelled_by_node = {}) {
+  std::string text;
+  for (const auto& line : control::story_of(order, edits, cancelled_by_node))
+    text += (line.is_dated ? std::to_string(line.at_ms) : "-") + " " + line.text + "\n";
+  return text;
+}
+
+} // namespace
+
+SCENARIO("the story of an order is told by time, and an attempt ends before the next is sent") {
+  auto order = order_placed_again();
+  CHECK(story_text(order) == "1000 sent: 10 at 99, as a.1\n"
+                             "1010 the exchange took it as 77\n"
+                             "2000 filled 4 at 99, fee 1 BTC, trade t1\n"
+                             "3000 the exchange: cancelled, 4 filled: its connection was lost (cancel_on_disconnect)\n"
+                             "3000 placed again: 6 at 99, as a.2\n");
+  CHECK(control::waiting_text(order).ends_with("it cannot arrive any more after 1970-01-01T00:00:09.000000Z"));
+  CHECK(story_text(order, {}, {"77"}).contains("4 filled: the node cancelled its label"));
+  order.price = ledger_rig::whole(100);
+  CHECK(story_text(order).contains("as 77\n- changed since then to 10 at 100\n"));
+  CHECK(story_text(order).ends_with("placed again, as a.2\n"));
+  const orders::recent_edits edits{8, {{1500, order.amount, order.price, {}, 1}}};
+  CHECK(story_text(order, edits).contains("- 7 earlier edits are not shown\n1500 edited to 10 at 100\n"));
+}
+
+SCENARIO("a split order whose parts are not all placed is not told as changed") {
+  auto order = order_placed_again();
+  order.amount = ledger_rig::whole(5);
+  order.note = "distributed, and one part is told here: big::1 open";
+  CHECK(story_text(order).contains("split: 10 at 99, and one part sent as a.1"));
+  CHECK_FALSE(story_text(order).contains("changed since then"));
 }
 
 SCENARIO("an exchange's id that two connections have is not guessed at") {
