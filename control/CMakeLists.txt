@@ -28,7 +28,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           dashboard/dashboard_inputs.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
-          orders/order_story.hpp
+          accounts/account_warnings.hpp orders/order_story.hpp strategies/rule_effects.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp
           cluster/node_routes.cpp
@@ -59,7 +59,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
           accounts/account_json.cpp api_value.cpp
-          orders/order_story.cpp
+          accounts/account_warnings.cpp orders/order_story.cpp strategies/rule_effects.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
           push/tuning_plan.cpp "${generated}/routes.cpp" "${generated}/writers.cpp"
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe

@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
 
 namespace cafnode::ctl {
@@ -26,11 +25,6 @@ cell figure_cell(received<api::decimal> figure, const char* unknown = "?") {
                        : size >= base::numeric::whole(1) ? 4
                                                          : 8)
               .to_string()};
-}
-
-base::numeric decimal_or_zero(received<api::decimal> figure) {
-  const auto read = base::numeric::parse(figure.get());
-  return read ? read.value() : base::numeric{};
 }
 
 column figure_column(const char* title, int importance = essential) {
@@ -64,21 +58,6 @@ void add_profit(table& to, const std::string& whose, received<api::profit> profi
           {is_given(limit.max_loss()) ? loss_limit_text(limit) : "-", limit.reached().get() ? tint::bad : tint::none}});
 }
 
-std::string wallets_text(received<api::accounts> accounts, const look& how) {
-  std::string out;
-  for (const auto account : accounts.accounts())
-    for (const auto wallet : account.wallet())
-      if (const auto since_ms = wallet.since_ms().get(); wallet.differs().get())
-        out += tinted(fmt::format(
-                          "since {:02}:{:02} UTC the equity of {} has changed by {} {}, but its pools count {} {}: "
-                          "look for other trades, transfers or fees at the exchange",
-                          since_ms / 3'600'000 % 24, since_ms / 60'000 % 60, account.name(), wallet.equity_change(),
-                          wallet.currency(), wallet.counted(), wallet.currency()),
-                      tint::warn, how) +
-               "\n";
-  return out;
-}
-
 std::string margins_text(received<api::accounts> accounts, const look& how) {
   table rows{{{"ACCOUNT"},
               {"CURRENCY"},
@@ -109,26 +88,7 @@ std::string margins_text(received<api::accounts> accounts, const look& how) {
       troubles += fmt::format("{} could not be read: {}\n", name,
                               why == "-" ? "no answer has come through the node's gateway" : why);
   }
-  return rows.text(how) + leverages + troubles + wallets_text(accounts, how);
-}
-
-/// The positions that an exchange states, and that the pools do not count.
-std::string uncounted_text(received<api::accounts> accounts, const look& how) {
-  std::map<std::pair<std::string, std::string>, base::numeric> counted;
-  for (const auto pool : accounts.pools())
-    for (const auto row : pool.positions())
-      counted[{text_of(row.account()), text_of(row.instrument())}] += decimal_or_zero(row.size());
-  std::string out;
-  for (const auto account : accounts.accounts())
-    for (const auto row : account.positions()) {
-      const auto name = text_of(account.name()), instrument = text_of(row.instrument());
-      if (const auto ours = counted[{name, instrument}]; ours != decimal_or_zero(row.size()))
-        out += tinted(fmt::format("{} held {} {} at its last reading, and these nodes count {}", name, row.size(),
-                                  instrument, ours.to_string()),
-                      tint::warn, how) +
-               "\n";
-    }
-  return out;
+  return rows.text(how) + leverages + troubles;
 }
 
 std::string outside_text(received<api::accounts> accounts) {
@@ -139,66 +99,12 @@ std::string outside_text(received<api::accounts> accounts) {
   return out;
 }
 
-using counted_sizes = std::map<std::array<std::string, 3>, base::numeric>; // by pool, instrument and key or "-"
-
-counted_sizes sizes_in(received<api::accounts> accounts) {
-  counted_sizes sizes;
-  for (const auto list : {accounts.keys(), accounts.pools()})
-    for (const auto each : list)
-      for (const auto row : each.positions())
-        sizes[{text_of(row.pool()), text_of(row.instrument()), text_of(row.key())}] = decimal_or_zero(row.size());
-  return sizes;
-}
-
-/// Where keys count what their pool does not hold.
-std::string overcounted_text(received<api::accounts> accounts, const look& how) {
-  auto sizes = sizes_in(accounts);
-  counted_sizes of_keys;
-  for (const auto& [place, size] : sizes)
-    if (place[2] != "-")
-      of_keys[{place[0], place[1], "-"}] += size;
-  std::string out;
-  for (const auto& [place, sum] : of_keys)
-    if (const auto own = sizes[place]; sum < std::min(base::numeric{}, own) || sum > std::max(base::numeric{}, own))
-      out += tinted(fmt::format("the keys of {} count {} {} together, and the pool counts {}", place[0],
-                                sum.to_string(), place[1], own.to_string()),
-                    tint::warn, how) +
-             "\n";
-  return out;
-}
-
 } // namespace
 
-std::string oversized_text(received<api::accounts> accounts, received<api::order_page> orders, const look& how) {
-  std::set<std::string> pools;
-  for (const auto account : accounts.accounts())
-    for (const auto each : account.pools())
-      pools.insert(text_of(each));
-  std::map<std::array<std::string, 5>, base::numeric> sums;
-  for (const auto each : orders.orders()) {
-    const auto connection = text_of(each.connection()), trigger = text_of(each.trigger());
-    const auto pool = pools.contains(connection) ? connection : connection.substr(0, connection.rfind('-'));
-    if (trigger != "-" && each.reduce_only().get() && each.wanted().get() && !each.fired().get() &&
-        pools.contains(pool))
-      sums[{pool, text_of(each.instrument()), text_of(each.key()), text_of(each.side()), trigger}] +=
-          decimal_or_zero(each.remainder());
-  }
-  auto sizes = sizes_in(accounts);
+std::string warning_lines(received<api::account_overview> accounts, const look& how) {
   std::string out;
-  for (const auto& [whose, sum] : sums) {
-    const auto& [pool, instrument, key, side, trigger] = whose;
-    const auto size = sizes[{pool, instrument, key}];
-    if (const auto room = side == "sell" ? size : -size; sum > room)
-      out += tinted(fmt::format("{} counts {} {} in {}, and its {} {} {}: {}", key == "-" ? "the pool" : "key " + key,
-                                size.to_string(), instrument, pool,
-                                trigger == "stop_loss" ? "stop-losses" : "take-profits", side, sum.to_string(),
-                                room > base::numeric{} ? "the rest can close another's position"
-                                                       : "they guard no position of its own"),
-                    tint::warn, how) +
-             "\n";
-  }
-  if (orders.is_null() || is_given(orders.next()))
-    out += "not all orders were read, so stops may exceed their positions\n";
+  for (const auto warning : accounts.warnings())
+    out += tinted(text_of(warning), tint::warn, how) + "\n";
   return out;
 }
 
@@ -232,8 +138,7 @@ std::string loss_limit_text(received<api::loss_limit> limit) {
                                      limit.reached().get() ? " (reached)" : "");
 }
 
-std::string accounts_text(received<api::accounts> accounts, received<api::order_page> orders, const look& how,
-                          bool is_whole) {
+std::string accounts_text(received<api::account_overview> accounts, const look& how, bool is_whole) {
   const auto currency = text_of(accounts.currency());
   table held{{{"FOR"},
               {"POOL", align::left, 40},
@@ -267,25 +172,22 @@ std::string accounts_text(received<api::accounts> accounts, received<api::order_
   for (const auto each : accounts.accounts())
     add_profit(profits, text_of(each.name()), each.profit());
   add_profit(profits, "all", accounts.profit());
-  const auto uncounted =
-      is_whole ? outside_text(accounts) + uncounted_text(accounts, how) + overcounted_text(accounts, how) : "";
-  auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") + uncounted +
-             oversized_text(accounts, orders, how);
+  auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") +
+             (is_whole ? outside_text(accounts) : "") + warning_lines(accounts, how);
   for (const auto each : accounts.exposure())
     out += fmt::format("exposure: {} {}, worth {} {}{}\n", figure_cell(each.size()).text, each.coin(),
                        figure_cell(each.value()).text, currency, each.certain().get() ? "" : " (uncertain)");
+  if (accounts.exposure().size() > 1)
+    out +=
+        fmt::format("exposure: {} {} in all, without signs\n", figure_cell(accounts.exposure_value()).text, currency);
   out += fmt::format("\nprofit in {}\n{}", currency, profits.text(how));
   for (const auto each : accounts.missing())
     out += tinted("not known: " + text_of(each), tint::warn, how) + "\n";
   return accounts.accounts().empty() ? out : out + "\n" + margins_text(accounts, how);
 }
 
-std::string flatten_text(received<api::flatten_result> result, const std::string& whose, const look& how) {
-  if (result.flat().get())
-    return fmt::format("{} is flat, and halted until `cafctl resume --{}`\n", whose,
-                       whose.starts_with("all") ? "all" : whose);
-  auto out = fmt::format("{} is halted, but not flat{}:\n", whose,
-                         result.running().get() || result.standing().get() ? " yet; the flatten goes on" : "");
+std::string flatten_text(received<api::flatten_result> result, const look& how) {
+  auto out = text_of(result.text()) + (result.left().empty() ? "\n" : ":\n");
   for (const auto each : result.left())
     out += "  " +
            wrapped(fmt::format("{} {} in {}: {}", each.size(), each.instrument(), each.pool(), each.why()), 4, how) +

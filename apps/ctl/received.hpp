@@ -9,6 +9,7 @@
 
 // The objects that cafctl's headers name. A source gets their views from control/generated/received.hpp.
 namespace cafnode::control::api {
+struct account_overview;
 struct accounts;
 struct cluster_config_plan;
 struct cluster_config_result;

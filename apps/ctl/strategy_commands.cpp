@@ -132,17 +132,11 @@ exit_code show_route(const options& chosen, const std::string& target,
       chosen, [&target](const client& node) { return node.get(target); }, text);
 }
 
-/// Without a key: all. Null: they could not be read.
-value live_orders_of(const options& chosen, const std::string& key) {
-  auto said = client{chosen.where, chosen.timeout}.get("/api/v1/orders?state=live&limit=10000" +
-                                                       (key.empty() ? "" : "&key=" + percent_encoded(key)));
-  return said ? std::move(said).value() : value{};
-}
-
 /// Setting a position changes none of its stops.
 std::string stops_beyond(const options& chosen, const std::string& key, const std::string& pool) {
-  const auto accounts = client{chosen.where, chosen.timeout}.get("/api/v1/accounts?pool=" + percent_encoded(pool));
-  return accounts ? oversized_text(accounts.value(), live_orders_of(chosen, key), chosen.how) : "";
+  const auto accounts = client{chosen.where, chosen.timeout}.get(
+      fmt::format("/api/v1/accounts?pool={}&key={}", percent_encoded(pool), percent_encoded(key)));
+  return accounts ? warning_lines(accounts.value(), chosen.how) : "";
 }
 
 } // namespace
@@ -196,9 +190,9 @@ exit_code show_key(const options& chosen, const std::string& name) {
 }
 
 exit_code revoke_key(const options& chosen, const std::string& name) {
-  const auto said = client{chosen.where, chosen.timeout}.change("DELETE", "/api/v1/keys/" + percent_encoded(name));
-  return tell_change(chosen, said,
-                     fmt::format("key {} is revoked, and its orders are being cancelled\n", base::to_lower(name)));
+  const response<api::revoke_result> said =
+      client{chosen.where, chosen.timeout}.change("DELETE", "/api/v1/keys/" + percent_encoded(name));
+  return tell_change(chosen, said, text_of(said.body().text()) + "\n");
 }
 
 exit_code clear_saved_value(const options& chosen, const std::string& name) {
@@ -228,18 +222,13 @@ exit_code halt_trading(const options& chosen, const halt_options& wanted) {
   body["keep_orders"] = wanted.keeps_orders;
   if (!wanted.reason.empty())
     body["reason"] = on_one_line(wanted.reason);
-  auto said = post_rule(chosen, "/api/v1/halt", body);
+  const response<api::halt_result> said = post_rule(chosen, "/api/v1/halt", body);
   if (!said && (said.fault().code == exit_code::timed_out || said.fault().code == exit_code::conflict)) {
     auto fault = said.fault();
     fault.hint = "`cafctl order cancel --all` needs no master";
     return fail(chosen, fault);
   }
-  const auto* orders = wanted.keeps_orders     ? "resting orders stay"
-                       : wanted.is_reduce_only ? "its other orders are being cancelled"
-                                               : "its orders are being cancelled";
-  return tell_change(chosen, said,
-                     fmt::format("{} is {}; {}\n", scope_name(wanted.scope),
-                                 wanted.is_reduce_only ? "reduce-only" : "halted", orders));
+  return tell_change(chosen, said, text_of(said.body().text()) + "\n");
 }
 
 exit_code resume_trading(const options& chosen, const rule_scope& scope) {
@@ -248,9 +237,7 @@ exit_code resume_trading(const options& chosen, const rule_scope& scope) {
     return fail(chosen, said.fault());
   const auto others = halt_lines(said.body().halts(), said.body().restrictions(), chosen.how);
   return tell_change(chosen, said,
-                     fmt::format("{} {}\n{}{}", scope_name(scope),
-                                 said.body().was_halted().get() ? "is resumed" : "had no halt of its own",
-                                 others.empty() ? "" : "still in force:\n", others));
+                     fmt::format("{}\n{}{}", said.body().text(), others.empty() ? "" : "still in force:\n", others));
 }
 
 exit_code set_position(const options& chosen, const position_options& wanted) {
@@ -290,7 +277,7 @@ exit_code flatten_positions(const options& chosen, const flatten_options& wanted
   if (!said)
     return fail(chosen, said.fault());
   const auto result = said.body();
-  put(chosen.as_json ? json_line(said.value()) : flatten_text(result, scope_name(wanted.scope), chosen.how));
+  put(chosen.as_json ? json_line(said.value()) : flatten_text(result, chosen.how));
   if (!chosen.as_json)
     for (const auto each : result.warnings())
       base::write_error(fmt::format("cafctl: warning: {}\n", each));
@@ -313,8 +300,8 @@ exit_code show_accounts(const options& chosen, const account_options& wanted) {
       std::this_thread::sleep_for(pause);
     }
   };
-  return show_document(chosen, get_loaded, [&](received<api::accounts> accounts, const look& how) {
-    return accounts_text(accounts, live_orders_of(chosen, wanted.key), how, wanted.key.empty() && wanted.pool.empty());
+  return show_document(chosen, get_loaded, [&](received<api::account_overview> accounts, const look& how) {
+    return accounts_text(accounts, how, wanted.key.empty() && wanted.pool.empty());
   });
 }
 

@@ -16,31 +16,25 @@ std::string halt_word(received<api::halt> halt) {
   return halt.mode() == "halted" ? "halted" : "reduce-only";
 }
 
-cell key_state(received<api::strategy_key> key, received<api::strategies> strategies) {
-  if (key.revoked().get())
-    return {"revoked", tint::dim};
+cell key_state(received<api::strategy_key> key) {
+  const auto state = text_of(key.state());
+  if (state == "held" || state == "not held") {
+    const auto waiting = std::ranges::count_if(key.sessions(), [](auto session) { return session.waiting().get(); });
+    return {fmt::format("{}, {} waiting", state, waiting), state == "held" ? tint::good : tint::warn};
+  }
+  if (state == "halted" || state == "reduce-only")
+    return {state, tint::bad};
+  if (state == "active" || state == "node lost")
+    return {state, state == "active" ? tint::good : tint::warn};
+  return {state, state == "revoked" ? tint::dim : tint::none};
+}
+
+std::string lease_text(received<api::strategy_key> key) {
   if (!key.may_trade().get())
-    return {"read-only"};
-  const auto pools = key.pools();
-  std::string strictest;
-  for (const auto halt : strategies.halts()) {
-    const auto scope = text_of(halt.scope());
-    if (scope == "all" || scope == "key:" + text_of(key.name()) ||
-        (pools.size() == 1 && scope == "pool:" + text_of(pools.front())))
-      strictest = strictest == "halted" ? strictest : halt_word(halt);
-  }
-  if (!strictest.empty())
-    return {strictest, tint::bad};
-  const auto sessions = key.sessions();
-  if (key.exclusive().get()) {
-    const auto waiting = std::ranges::count_if(sessions, [](auto session) { return session.waiting().get(); });
-    const bool is_held = std::cmp_less(waiting, sessions.size());
-    return {fmt::format("{}, {} waiting", is_held ? "held" : "not held", waiting), is_held ? tint::good : tint::warn};
-  }
-  if (sessions.empty())
-    return {key.open_orders().get() == 0 ? "idle" : key.lease_ms().get() == 0 ? "active" : "cancelling"};
-  const bool is_lost = std::ranges::all_of(sessions, [](auto each) { return each.node_lost().get(); });
-  return is_lost ? cell{"node lost", tint::warn} : cell{"active", tint::good};
+    return "-";
+  if (is_given(key.lease_in_use_ms()))
+    return span_text(key.lease_in_use_ms().get());
+  return key.lease_ms().get() == 0 ? "off" : "up to " + span_text(key.lease_ms().get());
 }
 
 std::string session_nodes(received<api::strategy_key> key) {
@@ -146,6 +140,7 @@ std::string keys_text(received<api::strategies> strategies, const look& how) {
               {"STATE"},
               {"POOLS", align::left, 70},
               {"ORDERS", align::right},
+              {"SESSIONS", align::right, 55},
               {"AT", align::left, 60},
               {"LEASE", align::right, 50},
               {"LIMITS", align::left, 40}}};
@@ -154,13 +149,12 @@ std::string keys_text(received<api::strategies> strategies, const look& how) {
     const bool has_limits =
         !key.limits().empty() || key.max_rate().get() != 0 || !loss_limit_text(key.loss_limit()).empty();
     rows.add({{text_of(key.name()), tint::bold},
-              key_state(key, strategies),
+              key_state(key),
               {key.pools().empty() ? "all" : comma_list(key.pools(), ",")},
               {text_of(key.open_orders())},
+              {std::to_string(key.sessions().size())},
               {session_nodes(key)},
-              {!trades                     ? "-"
-               : key.lease_ms().get() == 0 ? "off"
-                                           : span_text(key.lease_ms().get())},
+              {lease_text(key)},
               {!trades      ? "-"
                : has_limits ? "yes"
                             : "none"}});
@@ -201,6 +195,8 @@ std::string halt_lines(received<api::list<api::halt>> halts, received<api::list<
                               reason == "-" ? "" : ": " + reason),
                   tint::bad, how) +
            "\n";
+    if (halt.flatten().is_object())
+      out += fmt::format("{:<13}{}\n", "", wrapped(text_of(halt.flatten().text()), 13, how));
   }
   for (const auto each : restrictions) {
     auto scope = text_of(each.scope());

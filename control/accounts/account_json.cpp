@@ -3,6 +3,8 @@
 #include "control/generated/accounts.hpp"
 #include "control/generated/strategies.hpp"
 
+#include <map>
+
 namespace cafnode::control {
 
 namespace {
@@ -91,6 +93,44 @@ api::coin_exposure describe_exposure(const risk::coin_exposure& of) {
   return {.coin = of.coin, .size = of.size, .certain = of.is_certain, .value = of.value};
 }
 
+risk::figure sum_if_known(risk::figure sum, risk::figure more) {
+  return sum && more ? risk::figure{*sum + *more} : std::nullopt;
+}
+
+risk::figure exposure_value(const risk::account_view& view) {
+  risk::figure sum = base::numeric{};
+  for (const auto& coin : view.exposure)
+    sum = sum_if_known(sum, coin.value.transform([](base::numeric value) { return value.magnitude(); }));
+  return sum;
+}
+
+/// A position with a mark price and no amount in coins is an option or a combination, which the exposure leaves out.
+api::list<api::exchange_exposure> describe_exposure_by_exchange(const risk::account_view& view) {
+  std::map<std::pair<std::string, std::string>, risk::figure> sizes;
+  for (const auto& scope : view.pools.empty() ? view.keys : view.pools)
+    for (const auto& row : scope.positions)
+      if (!row.size.is_zero() && !row.coin.empty() && (row.coins || !row.mark_price)) {
+        auto& size = sizes.try_emplace({row.coin, row.exchange}, base::numeric{}).first->second;
+        size = sum_if_known(size, row.coins);
+      }
+  api::list<api::exchange_exposure> rows;
+  for (const auto& [place, size] : sizes)
+    rows.add(api::exchange_exposure{.coin = place.first, .exchange = place.second, .size = size});
+  return rows;
+}
+
+api::accounts describe_accounts(const risk::account_view& view) {
+  return {.currency = view.currency,
+          .day_start_ms = view.day_start_ms,
+          .profit = describe_profit(view.profit),
+          .keys = api::list_of(view.keys, describe_holder),
+          .pools = api::list_of(view.pools, describe_holder),
+          .accounts = api::list_of(view.accounts, describe_account),
+          .exposure = api::list_of(view.exposure, describe_exposure),
+          .missing = view.missing,
+          .loading = view.is_loading};
+}
+
 } // namespace
 
 api::loss_limit describe_loss_limit(const risk::loss_limit& limit, bool is_reached) {
@@ -101,16 +141,15 @@ api::loss_limit describe_loss_limit(const risk::loss_limit& limit, bool is_reach
 }
 
 void write_accounts(json_writer& out, const risk::account_view& view) {
-  const auto json = api::to_json(api::accounts{.currency = view.currency,
-                                               .day_start_ms = view.day_start_ms,
-                                               .profit = describe_profit(view.profit),
-                                               .keys = api::list_of(view.keys, describe_holder),
-                                               .pools = api::list_of(view.pools, describe_holder),
-                                               .accounts = api::list_of(view.accounts, describe_account),
-                                               .exposure = api::list_of(view.exposure, describe_exposure),
-                                               .missing = view.missing,
-                                               .loading = view.is_loading});
+  const auto json = api::to_json(describe_accounts(view));
   out.raw(std::string_view{json}.substr(1, json.size() - 2)); // the braces are the caller's
+}
+
+std::string account_overview_json(const risk::account_view& view, const std::vector<std::string>& warnings) {
+  return api::to_json(api::account_overview{.base = describe_accounts(view),
+                                            .exposure_value = exposure_value(view),
+                                            .exposure_by_exchange = describe_exposure_by_exchange(view),
+                                            .warnings = warnings});
 }
 
 } // namespace cafnode::control

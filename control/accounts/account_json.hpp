@@ -12,6 +12,9 @@ struct loss_limit;
 /// The members of `accounts`, into an open object.
 void write_accounts(json_writer& out, const risk::account_view& view);
 
+[[nodiscard]] std::string account_overview_json(const risk::account_view& view,
+                                                const std::vector<std::string>& warnings);
+
 [[nodiscard]] api::loss_limit describe_loss_limit(const risk::loss_limit& limit, bool is_reached);
 
 } // namespace cafnode::control

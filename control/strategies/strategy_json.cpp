@@ -2,7 +2,6 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
-#include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
@@ -14,6 +13,7 @@
 #include "control/generated/node.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/orders/order_holders.hpp"
+#include "control/strategies/rule_effects.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 
 #include <fmt/format.h>
@@ -76,13 +76,17 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
   return usage;
 }
 
-api::halt describe_halt(const std::string& scope, const risk::halt_rule& halt) {
+api::halt describe_halt(const std::string& scope, const risk::halt_rule& halt, const risk::rule_book& rules) {
+  const auto progress = [](const risk::flatten_rule& flatten) {
+    return api::halt_flatten{.standing = !flatten.is_over, .text = flatten_progress_text(flatten)};
+  };
   return {.scope = scope,
           .mode = halt.mode == risk::halt_mode::halted ? "halted" : "reduce_only",
           .keep_orders = halt.keeps_orders,
           .reason = halt.reason,
           .at_ms = halt.at_ms,
-          .local = halt.is_local};
+          .local = halt.is_local,
+          .flatten = api::if_any(risk::entry_of(rules.flattens(), scope), progress)};
 }
 
 using pool_accounts = std::map<std::string, std::string>; // by pool
@@ -167,23 +171,57 @@ api::limited describe_scope(const node_views& views, const std::string& scope, c
           .limits = limit_rows,
           .loss_limit = api::if_any(limits.loss, describe_loss_limit, limits.is_loss_reached),
           .usage = usage_rows,
-          .halt = halt != rules.halts().end() ? std::optional{describe_halt(scope, halt->second)} : std::nullopt,
+          .halt = halt != rules.halts().end() ? std::optional{describe_halt(scope, halt->second, rules)} : std::nullopt,
           .option_slippage_percent =
               limits.option_slippage.is_zero() ? std::nullopt : std::optional{limits.option_slippage}};
+}
+
+/// The halt of a pool stops a key only if the key has no other pool. Empty: none stops it.
+std::string_view halt_state_of(const risk::strategy_key& key, const risk::rule_book& rules) {
+  std::vector scopes{std::string{risk::all_scope}, risk::key_scope(key.name)};
+  if (key.pools.size() == 1)
+    scopes.push_back(risk::pool_scope(key.pools.front()));
+  std::string_view state;
+  for (const auto& scope : scopes)
+    if (const auto* halt = risk::entry_of(rules.halts(), scope); halt != nullptr && state != "halted")
+      state = halt->mode == risk::halt_mode::halted ? "halted" : "reduce-only";
+  return state;
+}
+
+std::string_view key_state_of(const risk::strategy_key& key, const risk::rule_book& rules,
+                              const std::vector<const risk::strategy_lease*>& leases, std::size_t open_orders) {
+  if (key.is_revoked || !key.may_trade)
+    return key.is_revoked ? "revoked" : "read-only";
+  if (const auto halted = halt_state_of(key, rules); !halted.empty())
+    return halted;
+  const auto waits = [&rules](const auto* lease) { return risk::is_waiting(rules, *lease); };
+  if (key.is_exclusive)
+    return std::ranges::all_of(leases, waits) ? "not held" : "held";
+  if (!leases.empty())
+    return std::ranges::all_of(leases, &risk::strategy_lease::is_orphan) ? "node lost" : "active";
+  if (open_orders == 0)
+    return "idle";
+  return key.lease_ms == 0 ? "active" : "cancelling";
 }
 
 api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const api::limited& limited,
                                std::size_t open_orders) {
   const auto if_exclusive = [&key](auto value) { return key.is_exclusive ? std::optional{value} : std::nullopt; };
-  api::list<api::strategy_session> sessions;
+  std::vector<const risk::strategy_lease*> leases;
+  std::int64_t longest_ms = 0;
   for (const auto& [number, lease] : rules.leases())
-    if (lease.key == key.name)
-      sessions.add(api::strategy_session{.name = lease.session,
-                                         .lease = number,
-                                         .timeout_ms = lease.timeout_ms,
-                                         .node_lost = lease.is_orphan,
-                                         .nodes = lease.holders,
-                                         .waiting = if_exclusive(risk::is_waiting(rules, lease))});
+    if (lease.key == key.name) {
+      leases.push_back(&lease);
+      longest_ms = std::max(longest_ms, lease.timeout_ms);
+    }
+  const auto session = [&](const risk::strategy_lease* lease) {
+    return api::strategy_session{.name = lease->session,
+                                 .lease = lease->number,
+                                 .timeout_ms = lease->timeout_ms,
+                                 .node_lost = lease->is_orphan,
+                                 .nodes = lease->holders,
+                                 .waiting = if_exclusive(risk::is_waiting(rules, *lease))};
+  };
   const auto* saved = risk::entry_of(rules.saved(), key.name);
   return {.base = limited,
           .may_trade = key.may_trade,
@@ -199,8 +237,10 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
           .exclusive = if_exclusive(true),
           .successor_within_ms = key.flatten_slippage ? if_exclusive(key.successor_within_ms) : std::nullopt,
           .saved_ms = saved != nullptr ? std::optional{saved->at_ms} : std::nullopt,
-          .sessions = sessions,
-          .open_orders = open_orders};
+          .sessions = api::list_of(leases, session),
+          .open_orders = open_orders,
+          .state = key_state_of(key, rules, leases, open_orders),
+          .lease_in_use_ms = api::unless_zero(longest_ms)};
 }
 
 /// A copy goes on while its runner is away, as when its node restarts.
@@ -231,7 +271,7 @@ halt_lists describe_halts(const node_views& views) {
   const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
   halt_lists lists;
   for (const auto& [scope, halt] : rules->halts())
-    lists.halts.add(describe_halt(scope, halt));
+    lists.halts.add(describe_halt(scope, halt, *rules));
   for (const auto* row : risk::restrictions(*rules))
     lists.restrictions.add(api::restriction{.scope = row->scope,
                                             .pool = row->pool,

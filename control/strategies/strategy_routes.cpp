@@ -3,13 +3,13 @@
 #include "actors/risk/contradictions.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
-#include "control/api_call.hpp"
+#include "control/accounts/account_warnings.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/generated/accounts.hpp"
 #include "control/generated/queries.hpp"
 #include "control/generated/strategies.hpp"
-#include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
+#include "control/strategies/rule_effects.hpp"
 #include "control/strategies/rule_requests.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/net/signing.hpp"
@@ -317,13 +317,15 @@ std::string flatten_json(const risk::command::flatten& wanted, const trading::fl
   const auto position = [](const auto& each) {
     return api::position_left{.pool = each.pool, .instrument = each.instrument, .size = each.size, .why = each.why};
   };
-  return api::to_json(api::flatten_result{.scope = wanted.scope,
-                                          .flat = report.is_flat(),
-                                          .running = report.is_running,
-                                          .slippage_percent = wanted.slippage,
-                                          .left = api::list_of(report.left, position),
-                                          .warnings = report.warnings,
-                                          .standing = report.stands});
+  return api::to_json(
+      api::flatten_result{.scope = wanted.scope,
+                          .flat = report.is_flat(),
+                          .running = report.is_running,
+                          .slippage_percent = wanted.slippage,
+                          .left = api::list_of(report.left, position),
+                          .warnings = report.warnings,
+                          .standing = report.stands,
+                          .text = flattened_text(wanted.scope, report.is_flat(), report.is_running || report.stands)});
 }
 
 } // namespace
@@ -364,7 +366,12 @@ void delete_key(api_call& call) {
   if (const auto fault =
           call.actions.strategies ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
     return call.fail(*fault);
-  change_rules(call, risk::command::revoke_key{call.name});
+  const auto stays = [&call](const waiting_stop& stop) { return stop.is_protective && stop.key == call.name; };
+  const auto stops = static_cast<std::size_t>(std::ranges::count_if(waiting_stops(call.views), stays));
+  const auto respond = [text = revoked_text(call.name, stops)](const api::rule_change& change) {
+    return api::to_json(api::revoke_result{.base = change, .text = text});
+  };
+  change_rules(call, risk::command::revoke_key{call.name}, respond);
 }
 
 void post_clear_saved(api_call& call) {
@@ -404,9 +411,15 @@ void post_halt(api_call& call) {
   if (const auto fault = why_no_partial_halt(call, *wanted))
     return call.fail(*fault);
   wanted->rule.at_ms = base::to_unix_ms(call.views.clock->now().wall);
-  const auto respond = [nodes = wanted->scope == risk::all_scope ? call.views.cluster
-                                                                 : nullptr](const api::rule_change& change) {
-    return api::to_json(api::halt_result{.base = change, .warnings = unreached_nodes(nodes.get())});
+  const auto nodes = wanted->scope == risk::all_scope ? call.views.cluster : nullptr;
+  const auto respond = [nodes, board = call.views.risk, asked = *wanted](const api::rule_change& change) {
+    // During a flatten the halt in force is stricter than the one that was asked for.
+    const auto rules = board->rules();
+    const auto* in_force = risk::entry_of(rules->halts(), asked.scope);
+    return api::to_json(
+        api::halt_result{.base = change,
+                         .warnings = unreached_nodes(nodes.get()),
+                         .text = halted_text(asked.scope, in_force != nullptr ? *in_force : asked.rule)});
   };
   change_rules(call, std::move(*wanted), respond);
 }
@@ -423,12 +436,15 @@ void post_resume(api_call& call) {
              "{} has lost {} {} today, and its limit is {}: it is not resumed, since the halt would return at once",
              limited->name, limited->loss->to_string(), limited->limit->currency, limited->limit->amount.to_string()),
          "raise the limit with `cafctl limit set --max-loss`, or let exits pass with `cafctl halt --reduce-only`"});
-  std::vector<std::string> warnings;
+  const auto rules = call.views.risk->rules();
+  auto warnings = ended_by_resume(*rules, wanted->scope);
   if (limited && !limited->loss)
     warnings.emplace_back("its loss is not known now: the halt returns if that is beyond its limit");
-  const bool was_halted = call.views.risk->rules()->halts().contains(wanted->scope);
-  const auto respond = [was_halted, warnings](const api::rule_change& change) {
-    return api::to_json(api::resume_result{.base = change, .was_halted = was_halted, .warnings = warnings});
+  const bool was_halted = rules->halts().contains(wanted->scope);
+  const auto respond = [was_halted, warnings,
+                        text = resumed_text(wanted->scope, was_halted)](const api::rule_change& change) {
+    return api::to_json(
+        api::resume_result{.base = change, .was_halted = was_halted, .warnings = warnings, .text = text});
   };
   change_rules(call, std::move(*wanted), respond);
 }
@@ -472,9 +488,8 @@ void get_accounts(api_call& call) {
     fault = why_no_pool(call.views, query.pools.emplace_back(pool.value()), true);
   if (fault)
     return call.fail(*fault);
-  json_writer out;
-  write_accounts(out.open_object(), call.views.risk->accounts().view(query));
-  call.answer(std::move(out.close_object()).take());
+  const auto view = call.views.risk->accounts().view(query);
+  call.answer(account_overview_json(view, account_warnings(view, query, waiting_stops(call.views))));
 }
 
 void post_flatten(api_call& call) {

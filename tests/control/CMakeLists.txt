@@ -10,7 +10,7 @@ cafnode_test(control_tests
           telemetry/to_event_test.cpp tree/tree_facts_test.cpp tree/tree_processes_test.cpp tree/tree_routes_test.cpp
           tree/tree_scale_test.cpp tree/tree_view_test.cpp view_json_test.cpp orders/cancel_all_routes_test.cpp
           dashboard/page_logins_test.cpp dashboard/stream_test.cpp dashboard/views_test.cpp
-          dashboard/tree_outline_test.cpp
+          dashboard/tree_outline_test.cpp accounts/account_warnings_test.cpp
   DEPS cafnode::api_structs cafnode::control cafnode::faults cafnode::virtual_time fmt::fmt
   LABELS unit)
 

@@ -1,7 +1,7 @@
 """Profit and loss, margin, leverage and flatten."""
 from ..common import IGNORED_TIMEOUT, TIMEOUT
 from ..model import BOOLEAN, DECIMAL, INTEGER, TEXT, Area, Field, ListOf, Object, OrNull, Route, optional
-from .strategies import HALT_SCOPE, LOSS_LIMIT
+from .strategies import EFFECT, HALT_SCOPE, LOSS_LIMIT
 
 FIGURE = OrNull(DECIMAL)
 
@@ -109,6 +109,19 @@ ACCOUNTS = Object(
     Field("missing", ListOf(TEXT), "the prices, rates and costs for lack of which figures are null or old"),
     Field("loading", BOOLEAN, "the node has only just asked an exchange for something: ask again in a moment"))
 
+EXCHANGE_EXPOSURE = Object(
+    "exchange_exposure", "The part of a coin's exposure that is at one exchange.",
+    Field("coin", TEXT),
+    Field("exchange", TEXT),
+    Field("size", FIGURE, "in that coin"))
+
+ACCOUNT_OVERVIEW = Object(
+    "account_overview", "The accounts, as an operator sees them.",
+    Field("exposure_value", FIGURE, "the sum of the values in `exposure`, each without its sign"),
+    Field("exposure_by_exchange", ListOf(EXCHANGE_EXPOSURE)),
+    Field("warnings", ListOf(TEXT), "what does not add up, such as stops that exceed their position"),
+    base=ACCOUNTS)
+
 FLATTEN_REQUEST = Object(
     "flatten_request", "What to flatten.",
     *HALT_SCOPE,
@@ -133,7 +146,8 @@ FLATTEN_RESULT = Object(
     Field("slippage_percent", DECIMAL),
     Field("left", ListOf(POSITION_LEFT)),
     Field("warnings", ListOf(TEXT), "positions that a flatten does not close, such as earlier holdings"),
-    optional("standing", BOOLEAN, "the nodes go on closing what is left, until a resume"))
+    optional("standing", BOOLEAN, "the nodes go on closing what is left, until a resume"),
+    EFFECT)
 
 LEVERAGE = Object(
     "leverage", "The leverage of an instrument, for the whole account of a pool.",
@@ -143,7 +157,7 @@ LEVERAGE = Object(
 
 AREA = Area("Accounts", (
     Route("GET /api/v1/accounts", "read", "get_accounts",
-          "Shows the positions, profit and margin of keys, pools and accounts.", {200: ACCOUNTS},
+          "Shows the positions, profit and margin of keys, pools and accounts.", {200: ACCOUNT_OVERVIEW},
           query=(optional("currency", TEXT, "of the sums; by default the quote currency of the positions"),
                  optional("key", TEXT, "only this key: `pools` is empty, and the sums are the key's"),
                  optional("pool", TEXT, "only this pool")),

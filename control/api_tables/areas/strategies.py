@@ -5,6 +5,13 @@ from ..model import (BOOLEAN, DECIMAL, INTEGER, TEXT, Area, Either, Field, ListO
 
 POSITION_SCOPE = Field("scope", TEXT, "whose position it is: `key:NAME` or `pool:NAME`")
 
+EFFECT = Field("text", TEXT, "what has happened, for a person")
+
+HALT_FLATTEN = Object(
+    "halt_flatten", "The latest [flatten](../guides/losses.md#flatten) under a halt.",
+    Field("standing", BOOLEAN, "the nodes go on closing, until a resume"),
+    Field("text", TEXT, "how far it has got, for a person"))
+
 HALT = Object(
     "halt", "A [halt](../guides/risk.md#halts) that is in force.",
     Field("scope", TEXT, "`all`, `pool:NAME` or `key:NAME`"),
@@ -14,7 +21,8 @@ HALT = Object(
     Field("at_ms", INTEGER, "Unix time of the halt"),
     Field("local", BOOLEAN,
           "the halt [acts only on this node](../guides/risk.md#a-halt-without-a-master), since the log does not have "
-          "it yet"))
+          "it yet"),
+    optional("flatten", HALT_FLATTEN, "absent if the scope was only halted"))
 
 RESTRICTION = Object(
     "restriction",
@@ -115,6 +123,10 @@ STRATEGY_KEY = Object(
     optional("saved_ms", INTEGER, "Unix time of its [saved value](../guides/programs.md#saved-state), if it has one"),
     Field("sessions", ListOf(STRATEGY_SESSION)),
     Field("open_orders", INTEGER, "the number of its open orders"),
+    Field("state", Words("revoked", "read-only", "halted", "reduce-only", "held", "not held", "active", "node lost",
+                         "cancelling", "idle"),
+          "the first that applies; only an exclusive key is `held` or `not held`"),
+    optional("lease_in_use_ms", INTEGER, "the longest lease of its sessions; absent without a session"),
     base=LIMITED)
 
 STRATEGIES = Object(
@@ -163,13 +175,17 @@ LIMIT_CHANGE = Object("limit_change", "The result of a change of limits.", LIMIT
 HALT_RESULT = Object(
     "halt_result", "The result of a halt.",
     Field("warnings", ListOf(TEXT), "names each node that is not reached, since its own connections may trade on"),
+    EFFECT,
     base=RULE_CHANGE)
 
 RESUME_RESULT = Object(
     "resume_result", "The result of a resume.",
     Field("was_halted", BOOLEAN, "this node knew of a halt of exactly that scope"),
-    Field("warnings", ListOf(TEXT), "says so if the scope has a loss limit, and its loss is not known"),
+    Field("warnings", ListOf(TEXT), "names a flatten that the resume has ended, and a loss that is not known"),
+    EFFECT,
     base=RULE_CHANGE)
+
+REVOKE_RESULT = Object("revoke_result", "The result of revoking a key.", EFFECT, base=RULE_CHANGE)
 
 POSITION_CHANGE = Object(
     "position_change", "A position that was set.",
@@ -286,9 +302,10 @@ AREA = Area("Strategies and limits", (
           notes="The response has the `secret`, which is never shown again. The limits are those of "
                 "[POST /limits](#post-limits). The status is 409 if a key of that name exists and is not revoked, or "
                 f"if the request {CROSSES}."),
-    Route("DELETE /api/v1/keys/{name}", "operate", "delete_key", "Revokes a key.", {200: RULE_CHANGE},
+    Route("DELETE /api/v1/keys/{name}", "operate", "delete_key", "Revokes a key.", {200: REVOKE_RESULT},
           query=(TIMEOUT,),
-          notes="The key's sockets are closed, and its orders are cancelled. Its limits, halt and positions stay."),
+          notes="The key's sockets are closed, and its orders are cancelled. Its protective stops, limits, halt and "
+                "positions stay."),
     Route("POST /api/v1/keys/{name}/clear-saved", "operate", "post_clear_saved",
           "Deletes the value that a key has saved.", {200: RULE_CHANGE}, query=(TIMEOUT,)),
     Route("GET /api/v1/programs", "read", "get_programs", "Lists the programs, with their hosts and last exits.",
