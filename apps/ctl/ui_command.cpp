@@ -54,7 +54,8 @@ exit_code open_dashboard(const options& chosen, const ui_options& wanted) {
   if (!chosen.where.relay.empty())
     return fail(chosen, {exit_code::usage, "usage", "a login link is made by the node that serves the page",
                          "choose it with --addr; every node shows the whole cluster"});
-  const auto body = fmt::format(R"({{"read_only":{},"valid_ms":{}}})", wanted.read_only, wanted.valid_for.count());
+  const auto body = fmt::format(R"({{"read_only":{},"valid_ms":{},"session_ms":{}}})", wanted.read_only,
+                                wanted.valid_for.count(), wanted.lasts.count());
   response<api::login_link> made = client{chosen.where, chosen.timeout}.change("POST", "/api/v1/ui/links", body);
   if (!made)
     return fail(chosen, made.fault());

@@ -8,6 +8,7 @@ namespace cafnode::ctl {
 
 struct ui_options {
   std::chrono::milliseconds valid_for{120'000};
+  std::chrono::milliseconds lasts{std::chrono::hours{12}};
   bool read_only = false;
   bool print_only = false;
 };

@@ -20,6 +20,13 @@ void add_ui(CLI::App& app, line& said) {
       ->check([](const std::string& span) {
         return parse_span(span) ? "" : "not a time of at most 24h, such as 90s or 8h";
       });
+  ui->add_option_function<std::string>(
+        "--lasts", [wanted](const std::string& span) { wanted->lasts = *parse_span(span); },
+        "How long the login lasts: 12h by default, and at most")
+      ->check([](const std::string& span) {
+        const auto lasts = parse_span(span);
+        return lasts && *lasts <= ui_options{}.lasts ? "" : "not a time of at most 12h, such as 90s or 8h";
+      });
 }
 
 } // namespace cafnode::ctl

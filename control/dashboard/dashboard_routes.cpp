@@ -20,6 +20,7 @@ constexpr std::string_view stream_protocol_name = "caf-node.v1";
 constexpr std::string_view token_protocol_prefix = "bearer.";
 constexpr std::uint64_t link_ms_default = 120'000;
 constexpr std::uint64_t link_ms_max = 86'400'000;
+constexpr std::uint64_t session_ms_max = std::chrono::milliseconds{page_logins::session_lifetime}.count();
 
 /// WebSockets know no same-origin policy, so the server has to refuse other sites' pages.
 bool refuses_origin(const api_call& call) {
@@ -98,7 +99,9 @@ void get_stream(api_call& call) {
 }
 
 void get_ui_session(api_call& call) {
-  call.answer(api::to_json(api::caller_scopes{.scopes = scope_words(scopes_of_caller(call))}));
+  call.answer(api::to_json(api::caller_scopes{
+      .scopes = scope_words(scopes_of_caller(call)),
+      .ends_ms = api::only_if(call.dashboard->has_session, page_logins::claimed_end_ms(call.request))}));
 }
 
 void post_ui_link(api_call& call) {
@@ -112,11 +115,13 @@ void post_ui_link(api_call& call) {
   api::login_link_request fields{call.request.body.empty() ? "{}" : std::string_view{call.request.body}};
   const bool is_read_only = fields.read_only.flag();
   const auto valid_ms = fields.valid_ms.count(link_ms_default, link_ms_max);
+  const auto session_ms = fields.session_ms.count(session_ms_max, session_ms_max);
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   const auto scopes = is_read_only ? std::vector{scope::read} : scopes_of_caller(call);
   const auto code =
-      call.dashboard->logins.create_link(scopes, call.views.clock->now().steady + std::chrono::milliseconds{valid_ms});
+      call.dashboard->logins.create_link(scopes, call.views.clock->now().steady + std::chrono::milliseconds{valid_ms},
+                                         std::chrono::milliseconds{session_ms});
   call.answer(api::to_json(api::login_link{.url = call.dashboard->service->inputs().page_url + "#login=" + code,
                                            .code = code,
                                            .valid_ms = valid_ms,

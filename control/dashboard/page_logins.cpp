@@ -27,15 +27,24 @@ std::vector<std::string_view> dotted_parts(std::string_view text) {
   return parts;
 }
 
+/// Empty: the request has none.
+std::string_view session_token(const net::http_request& request) {
+  if (request.authorization.size() != 1 || !request.authorization.front().reveal().starts_with(bearer_scheme))
+    return {};
+  const auto token = std::string_view{request.authorization.front().reveal()}.substr(bearer_scheme.size());
+  return token.starts_with(session_prefix) && token.size() <= session_length_max ? token : std::string_view{};
+}
+
 } // namespace
 
 page_logins::page_logins() : process_key_{net::random_hex(32)} {}
 
-std::string page_logins::create_link(std::vector<scope> scopes, base::time_point expires) {
+std::string page_logins::create_link(std::vector<scope> scopes, base::time_point expires,
+                                     std::chrono::milliseconds lifetime) {
   if (links_.size() >= links_max)
     links_.erase(links_.begin());
   auto code = net::random_hex(16);
-  links_.push_back({base::secret{code}, std::move(scopes), expires});
+  links_.push_back({base::secret{code}, std::move(scopes), expires, lifetime});
   return code;
 }
 
@@ -46,7 +55,7 @@ std::optional<std::string> page_logins::redeem(std::string_view code, const acce
   if (found == links_.end())
     return std::nullopt;
   const auto claim =
-      fmt::format("{}{}.{}", session_prefix, base::to_unix_ms(now.wall + session_lifetime), net::random_hex(8));
+      fmt::format("{}{}.{}", session_prefix, base::to_unix_ms(now.wall + found->lifetime), net::random_hex(8));
   auto token = claim;
   for (const auto granted : found->scopes)
     token += "." + signature(rules, granted, claim);
@@ -63,19 +72,20 @@ std::string page_logins::signature(const access_rules& rules, scope granted, std
   return net::hmac_hex(key.reveal(), text).substr(0, signature_length);
 }
 
+std::int64_t page_logins::claimed_end_ms(const net::http_request& request) {
+  const auto parts = dotted_parts(session_token(request));
+  std::int64_t end_ms = 0;
+  if (parts.size() > 3)
+    std::from_chars(parts[1].data(), parts[1].data() + parts[1].size(), end_ms);
+  return end_ms;
+}
+
 std::optional<access_rules> page_logins::with_session(const access_rules& rules, const net::http_request& request,
                                                       base::wall_time now) const {
-  if (request.authorization.size() != 1 || !request.authorization.front().reveal().starts_with(bearer_scheme))
+  if (const auto end_ms = claimed_end_ms(request); end_ms == 0 || end_ms <= base::to_unix_ms(now))
     return std::nullopt;
-  const auto token = request.authorization.front().reveal().substr(bearer_scheme.size());
-  if (!token.starts_with(session_prefix) || token.size() > session_length_max)
-    return std::nullopt;
+  const auto token = session_token(request);
   const auto parts = dotted_parts(token);
-  std::int64_t expires_ms = 0;
-  if (parts.size() > 3)
-    std::from_chars(parts[1].data(), parts[1].data() + parts[1].size(), expires_ms);
-  if (expires_ms <= base::to_unix_ms(now))
-    return std::nullopt;
   const std::string_view claim{token.data(), parts[2].data() + parts[2].size()};
   auto widened = rules;
   for (const auto granted : {scope::read, scope::operate, scope::trade}) {

@@ -25,8 +25,9 @@ public:
 
   page_logins();
 
-  /// The code for a link. It grants no more than `scopes`.
-  [[nodiscard]] std::string create_link(std::vector<scope> scopes, base::time_point expires);
+  /// The code for a link. It grants no more than `scopes`, for `lifetime` from its use.
+  [[nodiscard]] std::string create_link(std::vector<scope> scopes, base::time_point expires,
+                                        std::chrono::milliseconds lifetime);
 
   /// For a change of the tokens: an unused link must not outlast the token that made it.
   void forget_links() noexcept { links_.clear(); }
@@ -38,11 +39,15 @@ public:
   [[nodiscard]] std::optional<access_rules> with_session(const access_rules& rules, const net::http_request& request,
                                                          base::wall_time now) const;
 
+  /// When the request's session ends, in Unix time, by its token's own word. 0: it carries no session token.
+  [[nodiscard]] static std::int64_t claimed_end_ms(const net::http_request& request);
+
 private:
   struct link {
     base::secret code;
     std::vector<scope> scopes;
     base::time_point expires;
+    std::chrono::milliseconds lifetime;
   };
 
   [[nodiscard]] std::string signature(const access_rules& rules, scope granted, std::string_view claim) const;

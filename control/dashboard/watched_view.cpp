@@ -48,6 +48,7 @@ constexpr std::array view_kinds{
     view_kind{"cluster_config_history", "/api/v1/cluster/config/history", "versions", {"version"}},
     view_kind{"cluster_config_version", "/api/v1/cluster/config/version"},
     view_kind{"cluster_config_diff", "/api/v1/cluster/config/diff"},
+    view_kind{"programs", "/api/v1/programs", "programs", {"name"}},
     view_kind{"strategies", "/api/v1/strategies"},
     view_kind{"gateway", "/api/v1/gateway"},
     view_kind{"chaos_runs", "/api/v1/chaos/runs", "runs", {"id"}},

@@ -182,11 +182,15 @@ DASHBOARD = Object(
 # Logins
 
 SCOPES = ListOf(Words("read", "operate", "trade"))
-CALLER_SCOPES = Object("caller_scopes", "What the caller may do.", Field("scopes", SCOPES))
+CALLER_SCOPES = Object(
+    "caller_scopes", "What the caller may do.",
+    Field("scopes", SCOPES),
+    optional("ends_ms", INTEGER, "Unix time at which the session of a login link ends"))
 LOGIN_LINK_REQUEST = Object(
     "login_link_request", "The terms of a login link.",
     optional("read_only", BOOLEAN, "grant only `read`, instead of the caller's scopes"),
-    optional("valid_ms", INTEGER, "how long the link can be used: 120,000 by default, at most 86,400,000"))
+    optional("valid_ms", INTEGER, "how long the link can be used: 120,000 by default, at most 86,400,000"),
+    optional("session_ms", INTEGER, "how long its session lasts: at most 43,200,000, which is the default"))
 LOGIN_LINK = Object(
     "login_link", "A link that logs a browser in once.",
     Field("url", TEXT, "the page's address, with the code behind `#login=`"),
@@ -196,7 +200,7 @@ LOGIN_LINK = Object(
 LOGIN_REQUEST = Object("login_request", "A login with a link.", Field("code", TEXT, "the `code` of a login link"))
 LOGIN_SESSION = Object(
     "login_session", "The session of a browser.",
-    Field("token", TEXT, "a bearer token with the link's scopes, for 12 hours"))
+    Field("token", TEXT, "a bearer token with the link's scopes, for its `session_ms`"))
 
 # The stream. The socket puts `seq` before the fields of each message that it sends.
 

@@ -11,6 +11,12 @@ export interface AccountBalance {
   maintenance_margin: string | null;
 }
 
+export interface AccountOverview extends Accounts {
+  exposure_value: string | null;
+  exposure_by_exchange: ExchangeExposure[];
+  warnings: string[];
+}
+
 export interface Accounts {
   currency: string;
   day_start_ms: number;
@@ -76,6 +82,7 @@ export interface BackupTaken {
 
 export interface CallerScopes {
   scopes: ("read" | "operate" | "trade")[];
+  ends_ms?: number;
 }
 
 export interface CancelAllReport {
@@ -613,6 +620,12 @@ export interface ExchangeAccount {
   wallet: WalletComparison[];
 }
 
+export interface ExchangeExposure {
+  coin: string;
+  exchange: string;
+  size: string | null;
+}
+
 export interface ExchangeHistory {
   name: string;
   round_trip_us: number[];
@@ -695,6 +708,7 @@ export interface FlattenResult {
   left: PositionLeft[];
   warnings: string[];
   standing?: boolean;
+  text: string;
 }
 
 export interface Forecast {
@@ -742,10 +756,17 @@ export interface Halt {
   reason: string;
   at_ms: number;
   local: boolean;
+  flatten?: HaltFlatten;
+}
+
+export interface HaltFlatten {
+  standing: boolean;
+  text: string;
 }
 
 export interface HaltResult extends RuleChange {
   warnings: string[];
+  text: string;
 }
 
 export interface HeartbeatCounts {
@@ -1324,6 +1345,8 @@ export interface OrderDetail extends OrderWithAttempts {
   edits: OrderEdit[];
   cancelled_as_absent: string[];
   connection_now: OrderConnection;
+  story: StoryLine[];
+  waiting: string | null;
 }
 
 export interface OrderEdit {
@@ -1805,6 +1828,11 @@ export interface Restriction {
 export interface ResumeResult extends RuleChange {
   was_halted: boolean;
   warnings: string[];
+  text: string;
+}
+
+export interface RevokeResult extends RuleChange {
+  text: string;
 }
 
 export interface RoleCheck {
@@ -1843,6 +1871,12 @@ export interface ShownProxy {
   active: boolean;
 }
 
+export interface StoryLine {
+  at_ms: number | null;
+  step: "sent" | "taken" | "changed" | "filled" | "ended";
+  text: string;
+}
+
 export interface Strategies {
   keys: StrategyKey[];
   pools: Limited[];
@@ -1866,6 +1900,9 @@ export interface StrategyKey extends Limited {
   saved_ms?: number;
   sessions: StrategySession[];
   open_orders: number;
+  state: "revoked" | "read-only" | "halted" | "reduce-only" | "held" | "not held" | "active" | "node lost"
+    | "cancelling" | "idle";
+  lease_in_use_ms?: number;
 }
 
 export interface StrategySession {
