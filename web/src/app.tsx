@@ -13,7 +13,7 @@ import {FillsPage} from "./pages/fills";
 import {HistoryPage} from "./pages/history";
 import {OrdersPage} from "./pages/orders";
 import {PoolsPage} from "./pages/pools";
-import {Access, LoginForm} from "./parts/access";
+import {Access, LoginEndBanner, LoginForm} from "./parts/access";
 import {Verdict} from "./parts/verdict";
 import {RiskPage} from "./risk/page";
 import {linkTo, page} from "./route";
@@ -47,6 +47,9 @@ function Header({dashboard, strategies}: FrameProps): VNode {
   const other = theme() === "dark" ? "light" : "dark";
   return (
     <header class="top">
+      <button class="button skip" onClick={() => document.querySelector("main")?.focus()}>
+        Skip to the view
+      </button>
       <a class="brand" href={linkTo("map")}>
         <img src="/ui/icon.svg" alt="" width="26" height="26" />
         <span>caf-node</span>
@@ -100,6 +103,7 @@ function Banners({dashboard, strategies}: FrameProps): VNode {
         </p>
       )}
       {dashboard && <HaltBanner view={strategies} />}
+      {dashboard && <LoginEndBanner />}
       {stream.notice && (
         <p class="banner">
           <span role="alert">{stream.notice}</span>
@@ -129,7 +133,7 @@ export function App(): VNode {
     <>
       <Header dashboard={dashboard} strategies={strategies} />
       <Banners dashboard={dashboard} strategies={strategies} />
-      <main class={`${shown?.name ?? "no"}-page${dashboard && !stream.isLive ? " stale" : ""}`}>
+      <main tabIndex={-1} class={`${shown?.name ?? "no"}-page${dashboard && !stream.isLive ? " stale" : ""}`}>
         <h1 class="hidden">{shown?.label ?? "Not found"}</h1>
         {stream.needsToken ? (
           <section class="card login">

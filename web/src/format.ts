@@ -50,6 +50,11 @@ export function words(identifier: string): string {
   return identifier.replaceAll("_", " ");
 }
 
+/** The node's texts begin in lower case. One that begins with a name, such as quotes-1, stays as it is. */
+export function sentence(text: string): string {
+  return text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
+}
+
 export function title(slug: string): string {
   return slug.replace(/(^|-)(.)/g, (_, dash: string, letter: string) => (dash && " ") + letter.toUpperCase());
 }

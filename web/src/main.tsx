@@ -11,19 +11,21 @@ import "./style/risk.css";
 import "./style/supervision.css";
 import "./style/tree_picture.css";
 import {render} from "preact";
-import {redeemLink} from "./api/login";
+import {redeemLink, rememberView} from "./api/login";
 import {stream} from "./api/stream";
 import {App} from "./app";
 import {applyTheme} from "./theme";
 
 function draw(): void {
   applyTheme();
+  if (stream.needsToken) rememberView(location.hash);
   render(<App />, document.getElementById("app") as HTMLElement);
 }
 
 /** A login link may also be opened in a tab that already shows the page. */
-async function onAddressChange(): Promise<void> {
+async function onAddressChange({oldURL}: HashChangeEvent): Promise<void> {
   if (location.hash.startsWith("#login=")) {
+    rememberView(new URL(oldURL).hash);
     stream.notice = await redeemLink();
     stream.reconnect();
   }

@@ -19,18 +19,19 @@ const {flatLens, globeLens} = await load("map/projection");
 const {labelledArcs} = await load("map/scene");
 const {activeText, describeProxies, toneOfProxies} = await load("map/proxy_text");
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
-const {gapSentence, historyPath} = await load("pages/history_query");
-const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
+const {gapSentence, historyRequest} = await load("pages/history_query");
+const {haltsAround, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
 const {latestRuns, RUNS_SHOWN, stepState} = await load("pages/chaos_runs");
-const {shortfall} = await load("actions/outcome");
+const {outcomeOf} = await load("actions/outcome");
 const {money, rounded, signed} = await load("format");
 const {fillCount} = await load("map/problems");
-const {latestChanges, recentLapses} = await load("pages/lapses");
+const {lapseSentence, latestChanges, recentLapses, ROLE_CHANGES_READ} = await load("pages/lapses");
+const {completeSince, withoutCopies} = await load("pages/event_list");
 const {Playback} = await load("supervision/playback");
 const {outcomeText, restartsOf} = await load("supervision/restarts");
 const {triggerText} = await load("pages/order_terms");
-const {lossPercent, marginPermille, netExposure, openPositions, positionLimitUse, profitCurve, stopState} =
+const {lossPercent, marginPermille, openPositions, positionLimitUse, profitCurve, stopState} =
   await load("risk/figures");
 const {orderFlow} = await load("risk/order_flow");
 
@@ -137,30 +138,11 @@ test("a halt's command and its request say the same, and its reason is one line"
 });
 
 test("a resume names the halts that it leaves in force", () => {
-  const action = resume("pool:all", ["all", "pool:all", "key:maker"]);
+  const halts = ["all", "pool:all", "key:maker"].map((scope) => ({scope}));
+  const action = resume(halts[1], halts);
   assert.deepEqual(action.request(NO_OPTIONS).body, {pool: "all"});
   assert.match(action.effect, /stay in force: all trading, key maker\.$/);
-  assert.doesNotMatch(resume("all", ["all"]).effect, /in force/);
-});
-
-test("a key's state is that of its strictest halt, and else of its sessions", () => {
-  const key = {name: "k", may_trade: true, pools: ["a"], sessions: [], open_orders: 0, lease_ms: 30_000};
-  const [here, lost] = [{node_lost: false}, {node_lost: true}];
-  const halted = (scope, mode = "halted") => ({scope, mode});
-  for (const [state, changes, ...halts] of [
-    ["idle", {}, halted("key:other"), halted("pool:b")],
-    ["active", {sessions: [lost, here]}],
-    ["node lost", {sessions: [lost]}],
-    ["cancelling", {open_orders: 1}],
-    ["active", {open_orders: 1, lease_ms: 0}],
-    ["halted", {}, halted("pool:a")],
-    ["idle", {pools: ["a", "b"]}, halted("pool:a")],
-    ["reduce-only", {}, halted("all", "reduce_only")],
-    ["halted", {}, halted("all", "reduce_only"), halted("key:k")],
-    ["read-only", {may_trade: false}, halted("all")],
-    ["revoked", {revoked: true}, halted("all")],
-  ])
-    assert.equal(keyState({...key, ...changes}, halts).of, state, JSON.stringify([changes, halts]));
+  assert.doesNotMatch(resume(halts[0], [halts[0]]).effect, /in force/);
 });
 
 test("the widest halt comes first, and a key is told of the halts of its pools", () => {
@@ -303,17 +285,6 @@ test("latency is weighted by the answers of all nodes, and the budget is that of
   });
 });
 
-test("stops beyond the position are a warning, and another key's stops do not count", () => {
-  const position = {pool: "quotes", key: "a", instrument: "X", size: "10", protected: "10"};
-  const terms = {instrument: "X", side: "sell", trigger: "stop_loss", reduce_only: true, wanted: true, remainder: "10"};
-  const stateWith = (...keys) =>
-    stopState(
-      position,
-      keys.map((key) => ({...terms, connection: "quotes-2", key})),
-    ).of;
-  assert.deepEqual([stateWith("a", "b"), stateWith("a", "a")], ["protected", "stop too large: 200 %"]);
-});
-
 test("a position limit shows while nothing uses it", () => {
   assert.deepEqual(positionLimitUse({usage: [], limits: [{max_position: "500"}]}), {used: 0, limit: "500"});
   assert.equal(positionLimitUse({usage: [], limits: [{max_position: null}]}).limit, null);
@@ -333,8 +304,6 @@ test("positions without a full stop come first, and a closed one needs none", ()
 });
 
 test("a risk that is not known is never shown as none", () => {
-  assert.equal(netExposure({exposure: [{value: "5"}, {value: "-7"}]}), 12);
-  assert.equal(netExposure({exposure: [{value: "5"}, {value: null}]}), null);
   const used = (loss, reached) => lossPercent({loss, loss_limit: {max_loss: "200", reached}});
   assert.deepEqual([used("50"), used("-50"), used(null), used("50", true)], [25, 0, null, 100]);
   assert.equal(marginPermille({equity: "-1", maintenance_margin: "5"}), 1000);
@@ -366,15 +335,45 @@ test("a trigger says on which side it fires", () => {
   assert.deepEqual(texts, ["mark ≤ 5", "mark ≥ 5", "mark ≥ 5", "mark ≤ 5"]);
 });
 
-test("a flatten that leaves something, and a cancel in doubt, are not done", () => {
-  const after = (body) => shortfall(flatten("all"), {body: {left: [], warnings: [], ...body}}, 0);
-  assert.equal(after({flat: true}), undefined);
-  assert.match(after({flat: true, warnings: ["1 BTC of others"]}), /1 BTC of others/);
+test("an action with a rest, a warning or a doubt is not done", () => {
+  const after = (body) => outcomeOf(flatten("all"), {body: {text: "all is flat", ...body}}, 0);
+  assert.deepEqual(after({flat: true, left: [], warnings: []}), {state: "done", text: "All is flat", warnings: []});
+  assert.equal(after({warnings: ["a node is not reached"]}).state, "incomplete");
+  const left = [{size: "5", instrument: "X", pool: "p", why: "no mark"}];
+  assert.deepEqual(after({flat: false, left}).warnings, ["5 X in p: no mark"]);
+  assert.match(after({matched: 3, left: 1, complete: false, warnings: []}).text, /^1 order left/);
+  assert.match(outcomeOf(cancelOrder({id: "a"}), {body: {outcome: "in_doubt"}}, 0).text, /may still trade/);
+  const refused = {status: 401, body: {}, error: {message: "unknown token", hint: "send Authorization"}};
+  assert.match(outcomeOf(flatten("all"), refused, 0).text, /^The login has ended/);
+});
+
+test("lapses that fill their list are counted as at least so many", () => {
+  const events = Array.from({length: ROLE_CHANGES_READ}, (_, seq) => ({
+    seq,
+    kind: "role_changed",
+    at: new Date(seq).toISOString(),
+    fields: {master: seq % 2 ? "none" : "a", epoch: 1},
+  }));
+  assert.match(lapseSentence("a", events, 1000), /lapsed at least 249 times/);
+  assert.match(lapseSentence("a", events.slice(0, 5), 1000), /lapsed 2 times/);
+});
+
+test("what all nodes tell is listed once, from a node that has seen it happen, and a full list says where it ends", () => {
+  const events = [
+    ["restarted", "connection_lost", "9", true],
+    ["a", "connection_lost", "1"],
+    ["b", "connection_lost", "2"],
+    ["a", "link_closed", "3"],
+    ["b", "link_closed", "4"],
+  ].map(([source, kind, at, replayed]) => ({source, kind, at, subject: "q-1", cause: "", fields: {replayed}}));
   assert.equal(
-    after({flat: false, left: [{size: "5", instrument: "X", pool: "p", why: "no mark"}]}),
-    "Not flat\n5 X in p: no mark",
+    withoutCopies(events)
+      .map(({at}) => at)
+      .join(),
+    "4,3,1",
   );
-  assert.match(shortfall(cancelOrder({id: "a"}), {body: {outcome: "in_doubt"}}, 0), /may still trade/);
+  assert.equal(completeSince([events.slice(1, 3), events.slice(3), events.slice(0, 1)], 2), "3");
+  assert.equal(completeSince([events], 6), undefined);
 });
 
 /** Events of the supervisor `top`, a millisecond apart, from lines of "KIND CHILD [STATE]". */
@@ -424,11 +423,15 @@ test("a restart plays step by step and fades, and an old one plays only on reque
 });
 
 test("the history is asked for today unless times are given, and a day as an end includes itself", () => {
-  const path = (given) => historyPath("fills", (name) => given[name] ?? "", Date.UTC(2027, 0, 4, 9));
+  const path = (given) => historyRequest("fills", (name) => given[name] ?? "", Date.UTC(2027, 0, 4, 9)).path;
   assert.match(path({}), new RegExp(`from_ms=${Date.UTC(2027, 0, 4)}&to_ms=&`));
   assert.match(path({to: "2027-01-02"}), new RegExp(`from_ms=0&to_ms=${Date.UTC(2027, 0, 3)}&`));
   assert.match(path({from: "2027-01-02 09:30", key: "a&b"}), new RegExp(`=${Date.UTC(2027, 0, 2, 9, 30)}&.*key=a%26b`));
   assert.match(path({from: "2027-01-02T09:30:00+09:00"}), new RegExp(`from_ms=${Date.UTC(2027, 0, 2, 0, 30)}&`));
+  assert.match(
+    path({from: "Yesterday", to: "08:30:00.250"}),
+    new RegExp(`=${Date.UTC(2027, 0, 3)}&to_ms=${Date.UTC(2027, 0, 4, 8, 30, 0, 250)}&`),
+  );
   assert.equal(path({from: "2027-02-30"}), undefined);
   assert.match(gapSentence({from_ms: 0, to_ms: Date.UTC(2027, 0, 2), reason: "expired"}), /before 2027-01-02 00:00:00/);
 });

@@ -1,6 +1,7 @@
 // What the page can do, each with the cafctl command that does the same. Pure.
 import type {Call, Scope} from "../api/login";
-import type {ClusterNode, Order} from "../api/types";
+import type {ClusterNode, Order, Pool, PoolConnectionDetail} from "../api/types";
+import {counted} from "../format";
 
 export interface Options {
   target: string;
@@ -9,6 +10,7 @@ export interface Options {
   reduceOnly: boolean;
   keepOrders: boolean;
   protective: boolean;
+  account: boolean;
   slippage: string; // in percent
 }
 
@@ -19,10 +21,11 @@ export const NO_OPTIONS: Options = {
   reduceOnly: false,
   keepOrders: false,
   protective: false,
+  account: false,
   slippage: "1",
 };
 
-type Check = [option: "force" | "reduceOnly" | "keepOrders" | "protective", label: string];
+type Check = [option: "force" | "reduceOnly" | "keepOrders" | "protective" | "account", label: string];
 
 export interface Action {
   title: string; // also the words on the button that confirms it
@@ -35,6 +38,7 @@ export interface Action {
   reasonLabel?: string;
   slippageLabel?: string;
   checks?: Check[];
+  initial?: Partial<Options>;
   consequence?: (options: Options) => string; // the part of the effect that the options change
   withoutMaster?: string; // what else to do if the cluster cannot take it
   command: (options: Options) => (string | false)[];
@@ -87,13 +91,25 @@ export function restartActor(node: string, path: string): Action {
   };
 }
 
-export function moveConnection(name: string, nodes: string[]): Action {
+function fateOnMove(bound: number, {force}: Options): string {
+  if (bound === 0) return "Its orders stay on the book and keep their place in the queue.";
+  const orders = `${counted(bound, "order")} that cannot outlive the session`;
+  return force ? `This cancels ${orders}. Its other orders stay on the book.` : `It is refused, because of ${orders}.`;
+}
+
+type Movable = Pick<PoolConnectionDetail, "name" | "node" | "ends_with_session">;
+
+export function moveConnection({name, node, ends_with_session: bound}: Movable, {nodes, balance}: Pool): Action {
+  const takers = nodes.filter((each) => each.name !== node && !each.why_not);
   return {
     title: `Move ${name}`,
     scope: "operate",
     checks: [FORCE],
-    effect: "Another node takes the connection over. Its orders stay on the book and keep their place in the queue.",
-    targets: {label: "To", any: "the fittest node", names: nodes},
+    effect:
+      "Another node takes the connection over." +
+      (balance === "none" ? "" : " The pool may then move other connections, to restore its balance."),
+    consequence: (options) => fateOnMove(bound, options),
+    targets: {label: "To", any: "the fittest node", names: takers.map((each) => each.name)},
     command: ({target, force}) => ["conn", "move", name, target, force && "--force"],
     request: ({target, force}) => ({method: "POST", path: api(["connections", name, "move"], {to: target, force})}),
   };

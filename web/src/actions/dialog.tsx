@@ -1,10 +1,11 @@
 import type {VNode} from "preact";
-import {useState} from "preact/hooks";
+import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {call} from "../api/login";
 import {stream} from "../api/stream";
+import {Problem} from "../parts/data_table";
 import {Modal} from "../parts/modal";
 import {type Action, commandLine, NO_OPTIONS} from "./catalogue";
-import {outcome, shortfall} from "./outcome";
+import {type Outcome, outcomeOf} from "./outcome";
 
 const ACTION_TIMEOUT_MS = 25_000;
 const DONE_SHOWN_MS = 6000;
@@ -50,24 +51,49 @@ export function ActionButton({action, label}: {action: Action; label: string}): 
   );
 }
 
+/** It takes the focus, which the button that was disabled meanwhile has lost. */
+function Report({outcome}: {outcome: Outcome}): VNode {
+  const report = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => report.current?.focus(), [outcome]);
+  return (
+    <div ref={report} role="alert" tabIndex={-1}>
+      {[outcome.text, ...outcome.warnings].map((text) => (
+        <Problem key={text} text={text} />
+      ))}
+    </div>
+  );
+}
+
+function Result({action, outcome}: {action: Action; outcome: Outcome}): VNode {
+  return (
+    <Modal title={`${action.title}: what has happened`} onClose={() => ask(undefined)}>
+      <Report outcome={outcome} />
+      <div class="buttons">
+        <button class="button" onClick={() => ask(undefined)}>
+          Close
+        </button>
+      </div>
+    </Modal>
+  );
+}
+
 function Confirmation({action}: {action: Action}): VNode {
-  const [options, setOptions] = useState(NO_OPTIONS);
+  const [options, setOptions] = useState({...NO_OPTIONS, ...action.initial});
   const [typed, setTyped] = useState("");
   const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<string>();
+  const [outcome, setOutcome] = useState<Outcome>();
   const perform = async (): Promise<void> => {
     setBusy(true);
     const answer = await call(action.request(options), ACTION_TIMEOUT_MS).catch(() => undefined);
-    const why = answer
-      ? shortfall(action, answer, stream.now)
-      : "The node did not answer. It may still have happened: look first.";
-    if (answer?.status === 401) stream.reconnect();
+    const ended = outcomeOf(action, answer, stream.now);
     setBusy(false);
-    setFailure(why);
-    if (why && asked !== action) stream.notice = `${action.title}: ${why}`;
-    if (answer && !why) announce(outcome(action, answer));
-    if (!why && asked === action) ask(undefined);
+    if (answer?.status === 401) stream.endLogin(`${action.title}: ${ended.text}`);
+    else if (ended.state === "done") announce(ended.text);
+    else if (asked === action) return setOutcome(ended);
+    else stream.notice = `${action.title}: ${[ended.text, ...ended.warnings].join("; ")}`;
+    if (asked === action) ask(undefined);
   };
+  if (outcome?.state === "incomplete") return <Result action={action} outcome={outcome} />;
   const isConfirmed = action.typeToConfirm === undefined || typed.trim() === action.typeToConfirm;
   return (
     <Modal title={`${action.title}?`} onClose={() => ask(undefined)}>
@@ -91,6 +117,7 @@ function Confirmation({action}: {action: Action}): VNode {
           <input
             type="text"
             maxLength={REASON_MAX}
+            value={options.reason}
             onInput={(event) => setOptions({...options, reason: event.currentTarget.value})}
           />
         </label>
@@ -110,6 +137,7 @@ function Confirmation({action}: {action: Action}): VNode {
         <label key={option} class="check">
           <input
             type="checkbox"
+            checked={options[option]}
             onChange={(event) => setOptions({...options, [option]: event.currentTarget.checked})}
           />
           {label}
@@ -128,11 +156,7 @@ function Confirmation({action}: {action: Action}): VNode {
           <input type="text" onInput={(event) => setTyped(event.currentTarget.value)} />
         </label>
       )}
-      {failure && (
-        <p class="problem" role="alert">
-          {failure}
-        </p>
-      )}
+      {outcome && <Report outcome={outcome} />}
       <div class="buttons">
         <button class="button" autofocus onClick={() => ask(undefined)}>
           {isBusy ? "Close" : "Go back"}
@@ -150,6 +174,7 @@ function Confirmation({action}: {action: Action}): VNode {
 }
 
 export function ActionDialog(): VNode {
+  if (stream.needsToken) asked = undefined;
   return (
     <>
       {asked && <Confirmation action={asked} />}

@@ -1,4 +1,6 @@
 // Halts, flatten and keys, each action with the cafctl command that does the same. Pure.
+import type {Halt} from "../api/types";
+import {sentence} from "../format";
 import {ALL, scopeName} from "../strategies/rules";
 import {type Action, api, type Options} from "./catalogue";
 
@@ -54,6 +56,11 @@ export function halt(scope: string, isHalted: boolean): Action {
   };
 }
 
+/** The form begins with the halt as it is. */
+export function changeHalt({scope, mode, keep_orders: keepOrders, reason}: Halt): Action {
+  return {...halt(scope, true), initial: {reduceOnly: mode === "reduce_only", keepOrders, reason}};
+}
+
 export function flatten(scope: string): Action {
   const {words, fields} = whose(scope);
   return {
@@ -64,18 +71,23 @@ export function flatten(scope: string): Action {
     typeToConfirm: scope === ALL ? ALL : undefined,
     effect:
       `This halts ${scopeName(scope)}, cancels its orders, and closes its positions with reduce-only orders. ` +
-      "The halt stays until you resume.",
+      "What cannot be closed at once is closed later, unless you resume first. The halt stays until you resume.",
+    checks: scope.startsWith("key:") ? [] : [["account", "Also close what the accounts hold outside their pools"]],
     slippageLabel: "Farthest from the mark price, in %",
     withoutMaster: "Look at the positions: they may still be open.",
-    command: ({slippage}) => ["flatten", ...words, "--slippage", slippage],
-    request: ({slippage}) => ({method: "POST", path: api(["flatten"]), body: {...fields, slippage_percent: slippage}}),
+    command: ({slippage, account}) => ["flatten", ...words, account && "--account", "--slippage", slippage],
+    request: ({slippage, account}) => ({
+      method: "POST",
+      path: api(["flatten"]),
+      body: {...fields, slippage_percent: slippage, account: account || undefined},
+    }),
   };
 }
 
-/** `scopes` are those of all halts in force. */
-export function resume(scope: string, scopes: string[]): Action {
+/** `halts` are all that are in force. */
+export function resume({scope, flatten}: Halt, halts: Halt[]): Action {
   const {words, fields} = whose(scope);
-  const others = scopes.filter((each) => each !== scope).map(scopeName);
+  const others = halts.filter((each) => each.scope !== scope).map((each) => scopeName(each.scope));
   const listed =
     others.length > 5 ? `${others.slice(0, 5).join(", ")} and ${others.length - 5} more` : others.join(", ");
   return {
@@ -84,6 +96,10 @@ export function resume(scope: string, scopes: string[]): Action {
     effect:
       "This halt is lifted, and running strategies may place orders at once. Cancelled orders do not come back." +
       (listed && ` Other halts stay in force: ${listed}.`),
+    isDestructive: flatten?.standing,
+    consequence: flatten?.standing
+      ? () => `${sentence(flatten.text)}. This ends it, and what is left stays open.`
+      : undefined,
     command: () => ["resume", ...words],
     request: () => ({method: "POST", path: api(["resume"]), body: fields}),
   };
@@ -96,6 +112,7 @@ export function revokeKey(name: string): Action {
     isDestructive: true,
     typeToConfirm: name,
     effect: "Its sockets are closed and its orders cancelled. Its secret never works again; a halt can be lifted.",
+    consequence: () => "Its protective stops stay on the book, and can still trade.",
     command: () => ["key", "revoke", name],
     request: () => ({method: "DELETE", path: api(["keys", name])}),
   };

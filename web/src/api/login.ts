@@ -4,6 +4,7 @@ import type {ApiError, CallerScopes} from "./types";
 export type Scope = CallerScopes["scopes"][number];
 
 const TOKEN_KEY = "caf-node.token";
+const WANTED_VIEW_KEY = "caf-node.wanted-view";
 
 export function token(): string | null {
   return sessionStorage.getItem(TOKEN_KEY);
@@ -43,11 +44,17 @@ export async function call(request: Call, timeoutMs = 3000): Promise<Answer> {
   return {status: response.status, body, error: body.error as ApiError | undefined};
 }
 
+/** For the login link, which names no view, and may open in another tab. */
+export function rememberView(hash: string): void {
+  if (hash.startsWith("#/")) localStorage.setItem(WANTED_VIEW_KEY, hash);
+}
+
 /** Trades the code of a login link for a token, and takes it out of the address. Returns what went wrong. */
 export async function redeemLink(): Promise<string | undefined> {
   const code = /^#login=(.*)$/.exec(location.hash)?.[1];
   if (code === undefined) return undefined;
-  history.replaceState(null, "", "#/map");
+  history.replaceState(null, "", localStorage.getItem(WANTED_VIEW_KEY) ?? "#/map");
+  localStorage.removeItem(WANTED_VIEW_KEY);
   try {
     const answer = await call({method: "POST", path: "/api/v1/ui/session", body: {code}});
     if (answer.error)

@@ -20,6 +20,8 @@ export class Stream {
   scopes: Scope[] = [];
   needsToken = false;
   notice: string | undefined;
+  /** When the login ends, by the node's clock. A configured token has no end. */
+  loginEndsAt: number | undefined;
   onChange: () => void = () => {};
 
   /** When the latest message was sent, on this page's clock: a message that was held up on its way is old news. */
@@ -34,6 +36,7 @@ export class Stream {
   private leastDelay = Infinity; // from a tick's uptime to its arrival
   private lag = 0;
   private nodeTime = {at: Date.now(), seen: performance.now()};
+  private loginDeadline = Infinity; // the same end, on this page's clock
   private isCurrent = false;
   private renderTimer: ReturnType<typeof setTimeout> | undefined;
   private nextRenderAt = 0;
@@ -71,6 +74,15 @@ export class Stream {
       });
   }
 
+  /** Takes effect at once, also if the node does not answer. */
+  endLogin(notice?: string): void {
+    keepToken(null);
+    [this.scopes, this.needsToken, this.notice] = [[], true, notice];
+    [this.loginEndsAt, this.loginDeadline] = [undefined, Infinity];
+    this.reconnect();
+    this.changed();
+  }
+
   reconnect(): void {
     const old = this.socket;
     this.socket = undefined;
@@ -85,15 +97,13 @@ export class Stream {
   private async open(attempt: number): Promise<void> {
     const {status, body, error} = await call({method: "GET", path: "/api/v1/ui/session"});
     if (attempt !== this.attempt) return;
-    if (status === 401 && token()) {
-      keepToken(null);
-      this.notice = "The node no longer accepts this page's login.";
-      return this.reconnect();
-    }
+    if (status === 401 && token()) return this.endLogin("The login has expired, or the node no longer accepts it.");
     this.needsToken = status === 401;
     if (this.needsToken) this.scopes = [];
     if (error) return this.onClosed();
     this.scopes = body.scopes as Scope[]; // the halt button must not wait for a stream that may never open
+    if (this.loginEndsAt !== body.ends_ms) this.loginDeadline = Infinity;
+    this.loginEndsAt = body.ends_ms as number | undefined;
     this.changed();
     const socket = (this.socket = new WebSocket(
       `${location.origin.replace(/^http/, "ws")}/api/v1/stream`,
@@ -111,6 +121,7 @@ export class Stream {
   }
 
   private supervise(): void {
+    if (performance.now() >= this.loginDeadline) this.endLogin("The login has expired.");
     if (this.isLive || this.needsToken) return;
     this.changed();
     if (performance.now() > (this.isCurrent ? this.newsAt + GIVE_UP_MS : this.retryAt)) this.reconnect();
@@ -127,6 +138,7 @@ export class Stream {
       this.leastDelay = Math.min(this.leastDelay, now - message.uptime_ms);
       this.lag = now - message.uptime_ms - this.leastDelay;
       this.nodeTime = {at: message.at_ms, seen: now};
+      this.loginDeadline = now - this.lag + (this.loginEndsAt ?? Infinity) - message.at_ms;
     } else {
       const to = [this.dashboard, ...this.subscriptions.values()].find(({id}) => id === message.id);
       if (message.type === "error") to?.refuse(message.error);

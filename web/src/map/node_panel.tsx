@@ -96,7 +96,7 @@ function Fitness({name}: {name: string}): VNode {
                 {fit.factors.map((factor) => (
                   <li key={factor.name}>
                     <span>
-                      {words(factor.name)} <small>× {percent(factor.weight_permille)}</small>
+                      {words(factor.name)} <small>weight {factor.weight_permille / 1000}</small>
                     </span>
                     <span class="bar" role="img" aria-label={`scores ${percent(factor.utility_permille)}`}>
                       <i style={{width: `${factor.utility_permille / 10}%`}} />

@@ -31,7 +31,8 @@ function masterLabel({etcd}: Cluster): string {
 /** The figures that can be read from across a room. */
 export function Figures({dashboard}: {dashboard: Dashboard}): VNode {
   const {cluster, nodes, pools} = dashboard;
-  const members = nodes.filter(({state}) => state !== "left");
+  // A voter that has stopped still counts for the majority.
+  const members = nodes.filter(({state, suffrage}) => state !== "left" || suffrage === "voter");
   const up = members.filter(isHeard).length;
   const [live, all] = [sum(nodes.map(({health}) => health?.live)), sum(nodes.map(({health}) => health?.connections))];
   const {open, inDoubt, restoring} = orderTotals(dashboard);

@@ -1,6 +1,7 @@
 import type {VNode} from "preact";
-import {useState} from "preact/hooks";
+import {useLayoutEffect, useState} from "preact/hooks";
 import {stream} from "../api/stream";
+import type {Table} from "../api/subscription";
 import type {Dashboard, EventKindList, NodeEvent} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
 import {time, words} from "../format";
@@ -9,15 +10,19 @@ import {named, Search, Select} from "../parts/controls";
 import {DataTable, merged} from "../parts/data_table";
 import {roleChangesOf} from "../parts/verdict";
 import {linkHere, parameter} from "../route";
+import {completeSince, type ListedEvent, withoutCopies} from "./event_list";
 import {causeOf, isAboutRules, subjectOf, toneOfEvent} from "./event_text";
 import {lapseSentence, recentLapses, withoutLapses} from "./lapses";
 
 const ROUTINE =
   /^((order|phase)_changed|fill_seen|reconciled|egress_rotated|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
-const TOLD_BY_ALL = /^(connection_|replace|pool_|cover_|forecast_|orders_given_up|record_)/; // read from the log
 const SUPERVISOR_FIELDS = ["supervisor", "strategy", "children", "window_ms", "restarts_allowed", "child", "type"];
 
-type Row = NodeEvent & {source: string};
+interface EventList {
+  rows: ListedEvent[];
+  sources: Table<NodeEvent>[];
+  since?: string; // earlier events may be missing
+}
 
 function fieldsText(event: NodeEvent): string {
   const {fields} = event;
@@ -28,38 +33,41 @@ function fieldsText(event: NodeEvent): string {
     .join(" ");
 }
 
-function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources: ReturnType<typeof useViews>} {
+function searchedText(row: ListedEvent): string {
+  return `${row.source} ${row.kind} ${words(row.kind)} ${subjectOf(row)} ${causeOf(row)} ${fieldsText(row)}`;
+}
+
+/** The usual list reads changes of role apart, so that the lapses among them push no other event out. */
+function useEvents(dashboard: Dashboard, kinds: string[]): EventList {
   const [node, kind, text] = [parameter("node"), parameter("kind"), parameter("text").toLowerCase()];
-  const wanted = kind === "all" ? "" : kind || kinds.filter((each) => !ROUTINE.test(each)).join();
+  const usual = kinds.filter((each) => !ROUTINE.test(each) && each !== "role_changed");
+  const wanted = kind === "all" ? "" : kind || usual.join();
   const names = kinds.length === 0 ? [] : node ? [node] : memberNames(dashboard);
-  const limit = names.length > 5 ? "60" : "200";
+  const limit = names.length > 5 ? 60 : 200;
   const sources = useViews<NodeEvent>(
-    names.map((each) => ({view: "events", node: each, query: queryOf({kind: wanted, limit})})),
+    names.map((each) => ({view: "events", node: each, query: queryOf({kind: wanted, limit: String(limit)})})),
   );
-  const rows = merged(kind ? sources : sources.map((each) => ({...each, rows: withoutLapses(each.rows)})))
-    .filter(
-      (row) => node || row.source === dashboard.cluster.node || !(TOLD_BY_ALL.test(row.kind) || isAboutRules(row)),
-    )
-    .filter(
-      (row) =>
-        !text ||
-        `${row.kind} ${words(row.kind)} ${subjectOf(row)} ${causeOf(row)} ${fieldsText(row)}`
-          .toLowerCase()
-          .includes(text),
-    )
-    .sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : b.seq - a.seq));
-  return {rows, sources};
+  const roles = useViews<NodeEvent>(kind ? [] : names.map(roleChangesOf));
+  const events = merged([...sources, ...roles.map((each) => ({...each, rows: withoutLapses(each.rows)}))]);
+  return {
+    rows: withoutCopies(events.filter((row) => !text || searchedText(row).toLowerCase().includes(text))),
+    sources,
+    since: completeSince(
+      sources.map(({rows}) => rows),
+      limit,
+    ),
+  };
 }
 
 /** Stands for the rows that the usual list leaves out. */
 function Lapses({nodes}: {nodes: string[]}): VNode | null {
   const [worst] = useViews<NodeEvent>(nodes.map(roleChangesOf))
-    .map(({node, rows}) => ({node, lapses: recentLapses(rows, stream.now)}))
+    .map(({node, rows}) => ({node, rows, lapses: recentLapses(rows, stream.now)}))
     .sort((a, b) => b.lapses.length - a.lapses.length);
   if (!worst?.lapses.length) return null;
   return (
     <p class="problem">
-      {lapseSentence(worst.node, worst.lapses)} <a href={linkHere({kind: "role_changed"})}>Show each lapse</a>
+      {lapseSentence(worst.node, worst.rows, stream.now)} <a href={linkHere({kind: "role_changed"})}>Show each lapse</a>
     </p>
   );
 }
@@ -67,24 +75,26 @@ function Lapses({nodes}: {nodes: string[]}): VNode | null {
 export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
   const listed = useView<never, EventKindList>({view: "event_kinds"});
   const kinds = listed.head?.kinds ?? [];
-  const {rows, sources} = useEvents(dashboard, kinds);
-  const [held, setHeld] = useState<{rows: Row[]; at: number; address: string}>();
-  const paused = held?.address === location.hash ? held : undefined;
+  const {rows, sources, since} = useEvents(dashboard, kinds);
+  const [paused, setPaused] = useState<{rows: ListedEvent[]; at: number}>();
+  useLayoutEffect(() => setPaused(undefined), [location.hash]);
   return (
     <section class="card" aria-label="Events">
       <div class="filters">
         <Select name="node" label="Node" choices={[["", "all"], ...named(memberNames(dashboard))]} />
         <Select name="kind" label="Kind" choices={[["", "all but routine"], ["all", "all"], ...named(kinds)]} />
         <Search name="text" label="Contains" hint="quotes-1" />
-        <button
-          class="button"
-          onClick={() => setHeld(paused ? undefined : {rows, at: stream.now, address: location.hash})}
-        >
+        <button class="button" onClick={() => setPaused(paused ? undefined : {rows, at: stream.now})}>
           {paused ? "Continue" : "Pause"}
         </button>
       </div>
       {!parameter("kind") && <Lapses nodes={parameter("node") ? [parameter("node")] : memberNames(dashboard)} />}
       {paused && <p class="problem">Paused at {time(paused.at, stream.now, "s")}: later events are not shown.</p>}
+      {since && (
+        <p class="muted">
+          Events before {time(since, stream.now, "s")} UTC may be missing. Choose a kind to see further back.
+        </p>
+      )}
       <DataTable
         label="Events"
         rows={paused?.rows ?? rows}

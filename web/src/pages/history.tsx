@@ -1,13 +1,14 @@
 import type {VNode} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {call} from "../api/login";
-import type {HistoryChange, HistoryDay, HistoryFill, HistoryGap, HistoryOrder} from "../api/types";
-import {time, UNKNOWN, words} from "../format";
-import {Amount} from "../parts/amount";
+import {stream} from "../api/stream";
+import type {Dashboard, HistoryChange, HistoryDay, HistoryFill, HistoryGap, HistoryOrder} from "../api/types";
+import {counted, time, UNKNOWN, words} from "../format";
+import {Amount, useExchanges, useUnits} from "../parts/amount";
 import {Search, Tabs} from "../parts/controls";
 import {type Column, DataTable, Problem} from "../parts/data_table";
 import {linkHere, parameter} from "../route";
-import {gapSentence, historyPath, type Kind} from "./history_query";
+import {gapSentence, historyRequest, type Kind} from "./history_query";
 
 interface Page {
   fills?: HistoryFill[];
@@ -21,24 +22,27 @@ interface Page {
 
 const PATIENCE_MS = 10_000;
 
-const TRADE_COLUMNS: Column<HistoryFill | HistoryOrder>[] = [
+type WithUnit<Row> = Row & {unit: string | null};
+
+const TRADE_COLUMNS: Column<WithUnit<HistoryFill | HistoryOrder>>[] = [
   {name: "Time, UTC", kind: "code", cell: (row) => time(row.at_ms, 0)},
   {name: "Key", cell: (row) => row.key || UNKNOWN},
-  {name: "Order", cell: (row) => <span class="order-id">{row.id || row.order_id}</span>},
+  {name: "Order", kind: "id", cell: (row) => row.id || row.order_id},
   {name: "Pool", cell: (row) => row.pool || UNKNOWN},
   {name: "Instrument", cell: (row) => row.instrument},
   {name: "Side", cell: ({side}) => <span class={side}>{side}</span>},
-  {name: "Amount", kind: "number", cell: (row) => row.amount},
+  {name: "Amount", kind: "number", cell: (row) => <Amount of={row.amount} unit={row.unit} />},
   {name: "Price", kind: "number", cell: (row) => row.price ?? "market"},
 ];
 
-const FILL_COLUMNS: Column<HistoryFill>[] = [
+const FILL_COLUMNS: Column<WithUnit<HistoryFill>>[] = [
   ...TRADE_COLUMNS,
   {name: "Fee", kind: "number", cell: (fill) => <Amount of={fill.fee} unit={fill.fee_currency} />},
   {name: "As", cell: (fill) => (fill.maker ? "maker" : "taker")},
+  {name: "Trade", kind: "id", cell: (fill) => fill.trade_id},
 ];
 
-const ORDER_COLUMNS: Column<HistoryOrder>[] = [
+const ORDER_COLUMNS: Column<WithUnit<HistoryOrder>>[] = [
   ...TRADE_COLUMNS,
   {name: "Filled", kind: "number", cell: (order) => order.filled},
   {name: "End", cell: ({status, reason}) => (reason ? `${status}: ${words(reason)}` : status)},
@@ -68,45 +72,72 @@ const DAY_COLUMNS: Column<HistoryDay>[] = [
   {name: "As of, UTC", kind: "code", cell: (day) => time(day.as_of_ms, day.at_ms, "s")},
 ];
 
-/** The page at that path, or why there is none. Undefined while it is read. */
-function usePage(path: string | undefined): Page | string | undefined {
-  const [read, setRead] = useState<{path: string; page: Page | string}>();
+interface Reading {
+  page?: Page;
+  fault?: string;
+  at: number;
+}
+
+/** Undefined until the first answer for that path. Each new `turn` reads it again. */
+function useReading(path: string | undefined, turn: number): Reading | undefined {
+  const [read, setRead] = useState<Reading & {path: string}>();
   useEffect(() => {
     if (path === undefined) return;
     let isWanted = true;
-    const show = (page: Page | string): void => {
-      if (isWanted) setRead({path, page});
+    const show = (found: {page?: Page; fault?: string}): void => {
+      if (isWanted) setRead({...found, path, at: stream.now});
     };
     call({method: "GET", path}, PATIENCE_MS).then(
-      ({body, error}) => show(error ? error.message : (body as unknown as Page)),
-      () => show("The node did not answer."),
+      ({body, error}) => show(error ? {fault: error.message} : {page: body as unknown as Page}),
+      () => show({fault: "The node did not answer."}),
     );
     return () => {
       isWanted = false;
     };
-  }, [path]);
-  if (path === undefined) return "Write a time as in `2027-01-04 09:30`, which is in UTC, or `2027-01-04 09:30+09:00`.";
-  return read?.path === path ? read.page : undefined;
+  }, [path, turn]);
+  return read?.path === path ? read : undefined;
 }
 
-function Rows({page}: {page: Page}): VNode {
+function useWithUnits<Row extends HistoryFill | HistoryOrder>(dashboard: Dashboard, rows: Row[] = []): WithUnit<Row>[] {
+  const located = useExchanges(
+    dashboard,
+    rows.map(({connection, instrument}) => ({connection, instrument, source: dashboard.cluster.node})),
+  );
+  const units = located.map(useUnits(located));
+  return rows.map((row, place) => ({...row, unit: units[place] ?? null}));
+}
+
+function countText({fills, orders, changes, days, next}: Page): string {
+  const rows = counted((fills ?? orders ?? changes ?? days ?? []).length, "row");
+  return next ? `${rows}, and more on the next page` : parameter("after") ? `The last ${rows}` : rows;
+}
+
+function Rows({page, dashboard}: {page: Page; dashboard: Dashboard}): VNode {
+  const [fills, orders] = [useWithUnits(dashboard, page.fills), useWithUnits(dashboard, page.orders)];
   const shared = {
     empty: page.next ? "Nothing on this page, but more follow." : "Nothing in this time.",
     rowKey: (row: object) => JSON.stringify(row),
   };
-  if (page.orders) return <DataTable label="Past orders" rows={page.orders} columns={ORDER_COLUMNS} {...shared} />;
+  if (page.orders) return <DataTable label="Past orders" rows={orders} columns={ORDER_COLUMNS} {...shared} />;
   if (page.changes)
     return <DataTable label="Changes of positions" rows={page.changes} columns={CHANGE_COLUMNS} {...shared} />;
   if (page.days) return <DataTable label="Profit by day" rows={page.days} columns={DAY_COLUMNS} {...shared} />;
-  return <DataTable label="Past fills" rows={page.fills ?? []} columns={FILL_COLUMNS} {...shared} />;
+  return <DataTable label="Past fills" rows={fills} columns={FILL_COLUMNS} {...shared} />;
 }
 
-export function HistoryPage(): VNode {
+export function HistoryPage({dashboard}: {dashboard: Dashboard}): VNode {
   const kind = (["orders", "changes", "days"] as Kind[]).find((name) => name === parameter("show")) ?? "fills";
-  const page = usePage(historyPath(kind, parameter, Date.now()));
+  const [turn, setTurn] = useState(0);
+  const request = historyRequest(kind, parameter, stream.now);
+  const reading = useReading(request.path, turn);
+  const [page, fault] = [reading?.page, request.fault ?? reading?.fault];
+  const readAgain = (event: Event): void => {
+    event.preventDefault();
+    setTurn(turn + 1);
+  };
   return (
     <section class="card" aria-label="History">
-      <div class="filters">
+      <form class="filters" onSubmit={readAgain}>
         <Tabs
           name="show"
           label="Which history"
@@ -121,18 +152,23 @@ export function HistoryPage(): VNode {
         <Search name="to" label="To, UTC" hint="2027-01-04 17:30" />
         <Search name="key" label="Key" />
         <Search name="instrument" label="Instrument" hint="BTC-PERPETUAL" />
-      </div>
-      {page === undefined && <p class="empty">Loading…</p>}
-      {typeof page === "string" && <Problem text={page} />}
-      {typeof page === "object" && (
+        <button class="button" type="submit">
+          Refresh
+        </button>
+      </form>
+      {fault ? <Problem text={fault} /> : !page && <p class="empty">Loading…</p>}
+      {page && (
         <>
+          <p class="muted">
+            {countText(page)}, as read at {time(reading?.at, stream.now, "s")} UTC. The list does not follow by itself.
+          </p>
           {page.gaps
             .filter(({reason}) => reason !== "expired" || parameter("from") || (kind !== "days" && !parameter("to")))
             .map(gapSentence)
             .map((text) => (
               <Problem key={text} text={text} />
             ))}
-          <Rows page={page} />
+          <Rows page={page} dashboard={dashboard} />
           {page.begins_ms > 0 && page.gaps.length === 0 && (
             <p class="empty">The history begins at {time(page.begins_ms, 0, "s")} UTC.</p>
           )}

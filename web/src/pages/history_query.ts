@@ -13,6 +13,15 @@ const CAUSES: Record<HistoryGap["reason"], string> = {
   pending: "this node is behind, or cannot write its history",
 };
 
+/** Gives "today", "yesterday" and a time of day their date. */
+function withDate(text: string, now: number): string {
+  const dayOf = (at: number): string => new Date(at).toISOString().slice(0, 10);
+  return text
+    .replace(/^(?=\d\d:)/, "today ")
+    .replace(/^today/i, dayOf(now))
+    .replace(/^yesterday/i, dayOf(now - DAY_MS));
+}
+
 /** A day or a moment as Unix ms, in UTC unless it has an offset. As an end, a day includes itself. NaN: neither. */
 function parseTime(text: string, isEnd: boolean): number {
   const shape = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?))?(?:Z|([+-]\d\d):?(\d\d)?)?$/i;
@@ -25,15 +34,24 @@ function parseTime(text: string, isEnd: boolean): number {
   return Math.max(0, isEnd && !clock ? at + DAY_MS : at);
 }
 
-/** `given` has the address's parameters. Undefined: a time cannot be read. */
-export function historyPath(kind: Kind, given: (name: string) => string, now: number): string | undefined {
+/** `given` has the address's parameters. */
+export function historyRequest(
+  kind: Kind,
+  given: (name: string) => string,
+  now: number,
+): {path?: string; fault?: string} {
   const usualStart = kind === "days" || given("to") ? 0 : now - (now % DAY_MS);
-  const from = given("from") ? parseTime(given("from"), false) : usualStart;
-  const to = given("to") ? parseTime(given("to"), true) : "";
-  if (Number.isNaN(from) || Number.isNaN(to)) return undefined;
+  const from = given("from") ? parseTime(withDate(given("from"), now), false) : usualStart;
+  const to = given("to") ? parseTime(withDate(given("to"), now), true) : "";
+  if (Number.isNaN(from) || Number.isNaN(to))
+    return {
+      fault:
+        "Write a time as in `yesterday`, `09:30` or `2027-01-04 09:30`, in UTC, or as in `2027-01-04 09:30+09:00`.",
+    };
+  if (to !== "" && to < from) return {fault: "The time in To is before the time in From."};
   const query = new URLSearchParams({from_ms: String(from), to_ms: String(to), limit: String(ROWS_SHOWN)});
   for (const name of ["key", "instrument", "after"]) query.set(name, given(name));
-  return `/api/v1/history/${kind}?${query.toString()}`;
+  return {path: `/api/v1/history/${kind}?${query.toString()}`};
 }
 
 export function gapSentence({from_ms: from, to_ms: to, reason}: HistoryGap): string {

@@ -6,6 +6,7 @@ const SHORT_MS = 5000;
 const RECENT_MS = 600_000;
 /** More than so many recent lapses make the cluster unsteady, as in the alert CafNodeHostStalls. */
 export const LAPSES_TOLERATED = 3;
+export const ROLE_CHANGES_READ = 500;
 
 export type Lapse = [begin: NodeEvent, end: NodeEvent];
 
@@ -35,12 +36,14 @@ export function recentLapses(events: NodeEvent[], now: number): Lapse[] {
   return lapsesOf(events).filter(([begin]) => now - Date.parse(begin.at) < RECENT_MS);
 }
 
-export function lapseSentence(node: string, lapses: Lapse[]): string {
+/** `roleChanges` are the node's latest. If they fill their list and are all recent, there were more. */
+export function lapseSentence(node: string, roleChanges: NodeEvent[], now: number): string {
+  const lapses = recentLapses(roleChanges, now);
+  const isCut =
+    roleChanges.length >= ROLE_CHANGES_READ && roleChanges.every(({at}) => now - Date.parse(at) < RECENT_MS);
+  const times = `${isCut ? "at least " : ""}${counted(lapses.length, "time")}`;
   const longest = span(Math.max(...lapses.map(lengthOf)));
-  return (
-    `The master's lease lapsed ${counted(lapses.length, "time")} in ten minutes on ${node}, for up to ${longest}. ` +
-    "A host or the network stalls."
-  );
+  return `The master's lease lapsed ${times} in ten minutes on ${node}, for up to ${longest}. A host or the network stalls.`;
 }
 
 /** Of one node's events, those that are news, newest first. A node is down from when it was last reached. */

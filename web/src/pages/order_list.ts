@@ -33,6 +33,7 @@ function requestsFor(dashboard: Dashboard, state: string, after: string): ViewRe
   const query = (rows: number, connections: number): Record<string, string> => ({
     state,
     instrument: parameter("instrument"),
+    key: parameter("key"),
     side: parameter("side"),
     limit: String(state === TROUBLED ? PAGE_ROWS : Math.ceil(rows)),
     latest: state === FINISHED ? String(Math.max(1, Math.floor(rows / connections))) : "",

@@ -4,15 +4,15 @@ import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
 import type {Dashboard, Order, OrderDetail} from "../api/types";
 import {isPooled, memberNames, queryOf, useViews} from "../api/views";
-import {count, time, UNKNOWN, words} from "../format";
+import {count, time, UNKNOWN} from "../format";
 import {orderTotals} from "../map/problems";
 import {Amount, type Market, useExchanges, useUnits} from "../parts/amount";
 import {State} from "../parts/badges";
 import {Facts, named, Pager, Panel, Search, Select, Tabs} from "../parts/controls";
 import {type Column, DataTable, Problem, Problems} from "../parts/data_table";
 import {linkHere, linkTo, parameter} from "../route";
-import {historyOf} from "./order_history";
 import {isOver, type ListedOrder, stateOf, useOrders} from "./order_list";
+import {OrderStory} from "./order_story";
 import {stopKind, triggerText} from "./order_terms";
 
 /** The columns that make room for an order's panel: a price that is cut off would read as another. */
@@ -45,7 +45,7 @@ function OrderDetails({order, node, dashboard}: OrderProps<OrderDetail>): VNode 
         </span>
       </p>
       {order.deserted && <Problem text="Its connection was removed, so nobody looks after it. Look at the exchange." />}
-      {order.waits_for && !order.deserted && <Problem text={`It waits for: ${words(order.waits_for)}`} />}
+      {order.waiting && !order.deserted && <Problem text={`It waits ${order.waiting}.`} />}
       {order.refusal && <Problem text={`It was lost, and the exchange refused to take it again: ${order.refusal}`} />}
       {order.note && <p class="muted">{order.note}</p>}
       <Facts
@@ -73,17 +73,7 @@ function OrderDetails({order, node, dashboard}: OrderProps<OrderDetail>): VNode 
         />
       )}
       {!isOver(order) && <CancelButton order={order} node={node} dashboard={dashboard} />}
-      <h3>History, UTC</h3>
-      <ol class="timeline">
-        {historyOf(order)
-          .slice(-100)
-          .map(({at, text, tone}, place) => (
-            <li key={place} class={`tone-${tone}`}>
-              <time>{at === Infinity ? "now" : time(at, stream.now)}</time>
-              {text}
-            </li>
-          ))}
-      </ol>
+      <OrderStory story={order.story} />
     </>
   );
 }
@@ -91,7 +81,7 @@ function OrderDetails({order, node, dashboard}: OrderProps<OrderDetail>): VNode 
 /** An order that is looked up by its ID alone may be on any node, and on several. */
 function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VNode {
   const nodes = parameter("at") ? [parameter("at")] : memberNames(dashboard);
-  const query = queryOf({name, connection: parameter("at") && parameter("of")});
+  const query = queryOf({name, connection: parameter("at") && parameter("of"), any_key: "1"});
   const answers = useViews<never, OrderDetail>(nodes.map((node) => ({view: "order", node, query})));
   const found = new Map(
     answers.flatMap(({node, head}) =>
@@ -214,6 +204,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
           />
           <Search name="connection" label="Pool or connection" />
           <Search name="instrument" label="Instrument" hint="BTC-PERPETUAL" />
+          <Search name="key" label="Key" />
           <Select name="side" label="Side" choices={[["", "both"], ...named(["buy", "sell"])]} />
           <Select
             name="node"

@@ -69,15 +69,7 @@ function PoolCard({pool, dashboard}: PoolProps): VNode {
   );
   const move: Column<ShownConnection> = {
     name: "Action",
-    cell: ({name, node}) => (
-      <ActionButton
-        label="Move"
-        action={moveConnection(
-          name,
-          pool.nodes.filter((each) => each.name !== node).map((each) => each.name),
-        )}
-      />
-    ),
+    cell: (connection) => <ActionButton label="Move" action={moveConnection(connection, pool)} />,
   };
   return (
     <section class="card">
@@ -158,6 +150,7 @@ function Connections({dashboard}: {dashboard: Dashboard}): VNode {
           {name: "Last frame", kind: "number", cell: (each) => span(each.last_frame_ago_ms)},
           {name: "Missed beats", kind: "number", cell: ({heartbeats}) => count(heartbeats.missed)},
           {name: "Open", kind: "number", cell: ({orders}) => count(orders.open)},
+          {name: "In doubt", kind: "number", cell: ({orders}) => count(orders.in_doubt)},
           {
             name: "Restored within",
             kind: "number",

@@ -2,9 +2,12 @@ import type {VNode} from "preact";
 import {useRef, useState} from "preact/hooks";
 import {call, keepToken, token} from "../api/login";
 import {stream} from "../api/stream";
+import {age, time} from "../format";
 import {Modal} from "./modal";
 
-function actWith(text: string | null): void {
+const END_ANNOUNCED_MS = 600_000;
+
+function actWith(text: string): void {
   keepToken(text);
   stream.notice = undefined;
   stream.reconnect();
@@ -52,6 +55,20 @@ export function LoginForm({onDone}: {onDone?: () => void}): VNode {
   );
 }
 
+/** So that nobody finds out only when reaching for the halt button. */
+export function LoginEndBanner(): VNode | null {
+  const left = (stream.loginEndsAt ?? Infinity) - stream.now;
+  if (left > END_ANNOUNCED_MS) return null;
+  return (
+    <p class="banner">
+      <b class="warn">This login ends in {age(left)}.</b>
+      <span>
+        <code>cafctl ui</code> makes another.
+      </span>
+    </p>
+  );
+}
+
 /** Says what this page may do, and lets the user change that. */
 export function Access(): VNode {
   const [isOpen, setOpen] = useState(false);
@@ -64,6 +81,7 @@ export function Access(): VNode {
       </button>
       {isOpen && (
         <Modal title={writes ? `This page may ${writes}` : "This page only looks"} onClose={close}>
+          {stream.loginEndsAt && <p>This login ends at {time(stream.loginEndsAt, stream.now, "s")} UTC.</p>}
           <LoginForm onDone={close} />
           <div class="buttons">
             <a class="muted" href="/ui/licences.txt">
@@ -73,7 +91,7 @@ export function Access(): VNode {
               <button
                 class="button"
                 onClick={() => {
-                  actWith(null);
+                  stream.endLogin();
                   close();
                 }}
               >

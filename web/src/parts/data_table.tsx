@@ -5,7 +5,7 @@ import {count} from "../format";
 export interface Column<Row> {
   name: string;
   cell: (row: Row) => ComponentChildren;
-  kind?: "number" | "code" | "text";
+  kind?: "number" | "code" | "text" | "id";
 }
 
 interface Props<Row> {

@@ -12,8 +12,12 @@ export function Modal({title, onClose, children}: Props): VNode {
   useLayoutEffect(() => {
     const opener = document.activeElement as HTMLElement | null;
     dialog.current?.showModal();
+    // A dialog belongs to the view that opened it.
+    const close = (): void => dialog.current?.close();
+    addEventListener("hashchange", close);
     return () => {
-      setTimeout(() => opener?.focus());
+      removeEventListener("hashchange", close);
+      setTimeout(() => document.querySelector("dialog[open]") ?? opener?.focus());
     };
   }, []);
   return (

@@ -6,7 +6,7 @@ import type {ViewRequest} from "../api/subscription";
 import type {Dashboard, NodeEvent} from "../api/types";
 import {useView} from "../api/views";
 import {problemsOf} from "../map/problems";
-import {LAPSES_TOLERATED, lapseSentence, recentLapses} from "../pages/lapses";
+import {LAPSES_TOLERATED, lapseSentence, recentLapses, ROLE_CHANGES_READ} from "../pages/lapses";
 import {useStrategies} from "../strategies/halts";
 import {ALL, haltSentence, haltWord} from "../strategies/rules";
 import {State} from "./badges";
@@ -16,14 +16,14 @@ import {Modal} from "./modal";
 export const ALL_IS_WELL = "All nodes are up, and all connections are live.";
 
 export function roleChangesOf(node: string): ViewRequest {
-  return {view: "events", node, query: {kind: "role_changed", limit: "300"}};
+  return {view: "events", node, query: {kind: "role_changed", limit: String(ROLE_CHANGES_READ)}};
 }
 
 /** A sentence if the master's lease keeps lapsing. Only the master sees every lapse. */
 export function useUnsteadiness({cluster: {clustered, master}}: Dashboard): string | undefined {
   const {node, rows} = useView<NodeEvent>(clustered && master ? roleChangesOf(master) : undefined);
   const lapses = recentLapses(rows, stream.now);
-  return lapses.length > LAPSES_TOLERATED ? lapseSentence(node, lapses) : undefined;
+  return lapses.length > LAPSES_TOLERATED ? lapseSentence(node, rows, stream.now) : undefined;
 }
 
 /** Not healthy unless it is known that nothing is halted. */

@@ -1,4 +1,4 @@
-// What the Risk view derives from the accounts. Its arithmetic is only for display. Pure.
+// How the Risk view shows the node's figures, as shares and tones. Pure.
 import type {
   AccountBalance,
   Accounts,
@@ -6,11 +6,9 @@ import type {
   Holder,
   Holding,
   Limited,
-  Order,
   ProfitSample,
   Usage,
 } from "../api/types";
-import {sum} from "../format";
 import type {Tone} from "../parts/badges";
 
 /** Longer than the widest step of a node's curve: nobody was looking. */
@@ -28,44 +26,10 @@ export function openPositions(holders: Holder[]): Holding[] {
     .sort((a, b) => Number(hasStop(a)) - Number(hasStop(b)));
 }
 
-/** The amount of the stop-losses against a position. Unlike `protected`, it may exceed the position. */
-function stopLossAmount({pool, key, instrument, size}: Holding, stops: Order[]): number {
-  const isOwn = (stop: Order): boolean =>
-    [stop.connection, stop.connection.replace(/-\d+$/, "")].includes(pool) && (!key || stop.key === key);
-  const isAgainst = (stop: Order): boolean =>
-    stop.instrument === instrument && stop.side === (Number(size) > 0 ? "sell" : "buy");
-  const resting = stops.filter(
-    (stop) => stop.trigger === "stop_loss" && stop.reduce_only && stop.wanted && !stop.fired,
-  );
-  return sum(resting.filter((stop) => isOwn(stop) && isAgainst(stop)).map(({remainder}) => Number(remainder)));
-}
-
-/** Stops that are larger than their position can close another's. */
-export function stopState(position: Holding, stops: Order[] = []): {of: string; tone: Tone} {
-  const share = Math.round((100 * stopLossAmount(position, stops)) / magnitude(position.size));
-  if (hasStop(position) && share > 100) return {of: `stop too large: ${share} %`, tone: "warn"};
+export function stopState(position: Holding): {of: string; tone: Tone} {
   if (hasStop(position)) return {of: "protected", tone: "good"};
   const part = magnitude(position.protected) / magnitude(position.size);
   return {of: part === 0 ? "no stop" : `stop for ${Math.floor(100 * part)} %`, tone: "warn"};
-}
-
-/** Null if a part is not known. */
-function total(parts: (string | null)[], read: (part: string | null) => number = Number): number | null {
-  return parts.includes(null) ? null : sum(parts.map(read));
-}
-
-/** The coins' net values, each without its sign. */
-export function netExposure({exposure}: Accounts): number | null {
-  return total(
-    exposure.map(({value}) => value),
-    magnitude,
-  );
-}
-
-export function coinsByExchange({pools}: Accounts, coin: string): [exchange: string, coins: number | null][] {
-  const held = openPositions(pools).filter((each) => each.coin === coin);
-  const exchanges = [...new Set(held.map(({exchange}) => exchange))].sort();
-  return exchanges.map((name) => [name, total(held.filter(({exchange}) => exchange === name).map(({coins}) => coins))]);
 }
 
 export function liquidationPermille({mark_price: mark, liquidation_price: price}: Holding): number | null {

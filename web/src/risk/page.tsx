@@ -3,7 +3,7 @@ import {useMemo} from "preact/hooks";
 import {ActionButton} from "../actions/dialog";
 import {flatten} from "../actions/trading";
 import {stream} from "../api/stream";
-import type {Accounts, Dashboard, History} from "../api/types";
+import type {AccountOverview, Accounts, Dashboard, History} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
 import {count, latency, money, percent, time, UNKNOWN} from "../format";
 import {Problem, Problems} from "../parts/data_table";
@@ -18,27 +18,33 @@ import {
   lossPercent,
   marginedBalances,
   marginPermille,
-  netExposure,
   openPositions,
   profitCurve,
   toneOfMargin,
 } from "./figures";
 import {orderFlow} from "./order_flow";
+import {OutsidePositions, outsidePositions} from "./outside";
 import {Exposure, Gain, Holders, Margin, Positions} from "./tables";
 
 const MISSING_SHOWN = 4;
+const WARNINGS_SHOWN = 8;
 
-function Figures({accounts}: {accounts: Accounts}): VNode {
+function Figures({accounts}: {accounts: AccountOverview}): VNode {
   const {currency, profit, keys, pools} = accounts;
   const {head} = useStrategies();
   const positions = openPositions(pools);
   const unprotected = positions.filter((each) => !hasStop(each)).length;
+  // A revoked key that holds nothing cannot come nearer to any limit.
+  const isRevoked = (name: string): boolean => head?.keys.some((key) => key.name === name && key.revoked) ?? false;
+  const keysAtRisk = keys.filter((key) => !isRevoked(key.name) || openPositions([key]).length > 0);
+  const outside = outsidePositions(accounts).length;
+  const andOutside = outside > 0 ? `+ ${count(outside)} outside` : "";
   const limit = highest([
-    ...[...keys, ...pools].map(lossPercent),
+    ...[...keysAtRisk, ...pools].map(lossPercent),
     ...[...(head?.keys ?? []), ...(head?.pools ?? [])].map((each) => fullestUsage(each)?.used_percent),
   ]);
   const margin = highest(accounts.accounts.flatMap(marginedBalances).map(marginPermille));
-  const lacksLoss = [...keys, ...pools].some((each) => each.loss_limit && each.loss === null);
+  const lacksLoss = [...keysAtRisk, ...pools].some((each) => each.loss_limit && each.loss === null);
   const lacksMargin = accounts.accounts.some((each) => each.trouble || !each.read_ms);
   return (
     <div class="figures-row">
@@ -48,8 +54,14 @@ function Figures({accounts}: {accounts: Accounts}): VNode {
       <Figure label={`Open profit, ${currency}`}>
         <Gain of={profit.open} currency={currency} />
       </Figure>
-      <Figure label={`Exposure, ${currency}`}>{money(netExposure(accounts), currency)}</Figure>
-      <Figure label="Without a stop" tone={unprotected > 0 && "warn"} note={`of ${count(positions.length)}`}>
+      <Figure label={`Exposure, ${currency}`} tone={outside > 0 && "warn"} note={andOutside}>
+        {money(accounts.exposure_value, currency)}
+      </Figure>
+      <Figure
+        label="Without a stop"
+        tone={unprotected + outside > 0 && "warn"}
+        note={`of ${count(positions.length)} ${andOutside}`}
+      >
         {count(unprotected)}
       </Figure>
       <Figure label="Fullest limit" tone={toneOfUse(limit ?? 0)} note={lacksLoss && "known"}>
@@ -83,7 +95,8 @@ function ProfitPlot({accounts, samples}: {accounts: Accounts; samples: History[]
   );
 }
 
-function OrderPlots({samples}: {samples: History[]}): VNode {
+/** `unknown` stands in for the plots' own words until every node has given its samples. */
+function OrderPlots({samples, unknown}: {samples: History[]; unknown?: string}): VNode {
   const latest = samples.map(({at_ms: times}) => times.at(-1));
   const {seconds, ...lines} = useMemo(() => orderFlow(samples, highest(latest) ?? 0), [latest.join()]);
   return (
@@ -95,7 +108,7 @@ function OrderPlots({samples}: {samples: History[]}): VNode {
         lines={lines.latency}
         format={latency}
         topMin={1000}
-        empty="No order was sent in the last minutes."
+        empty={unknown ?? "No order was sent in the last minutes."}
       />
       <LinePlot
         label="Refusals"
@@ -104,7 +117,7 @@ function OrderPlots({samples}: {samples: History[]}): VNode {
         lines={lines.refusals}
         format={count}
         topMin={10}
-        empty="Nothing was refused in the last minutes."
+        empty={unknown ?? "Nothing was refused in the last minutes."}
       />
       <LinePlot
         label="Rate budget"
@@ -113,14 +126,14 @@ function OrderPlots({samples}: {samples: History[]}): VNode {
         lines={lines.budget}
         format={percent}
         topMin={1000}
-        empty="There are no samples yet."
+        empty={unknown ?? "There are no samples yet."}
       />
     </div>
   );
 }
 
 export function RiskPage({dashboard}: {dashboard: Dashboard}): VNode {
-  const view = useView<never, Accounts>({view: "accounts"});
+  const view = useView<never, AccountOverview>({view: "accounts"});
   const histories = useViews<never, History>(
     memberNames(dashboard).map((node) => ({
       view: "history",
@@ -130,6 +143,9 @@ export function RiskPage({dashboard}: {dashboard: Dashboard}): VNode {
   );
   const samples = histories.flatMap(({head}) => head ?? []);
   const accounts = view.head;
+  const warnings = accounts?.warnings ?? [];
+  const isLoading = histories.some(({head, error}) => !head && !error);
+  const unknown = isLoading ? "Loading…" : samples.length < histories.length ? "Not known for all nodes." : undefined;
   const missing = accounts?.loading ? [] : (accounts?.missing ?? []);
   const more = missing.length > MISSING_SHOWN ? `; and ${missing.length - MISSING_SHOWN} more` : "";
   return (
@@ -137,11 +153,18 @@ export function RiskPage({dashboard}: {dashboard: Dashboard}): VNode {
       {accounts ? (
         <>
           <Figures accounts={accounts} />
+          {warnings.slice(0, WARNINGS_SHOWN).map((text) => (
+            <Problem key={text} text={text} />
+          ))}
+          {warnings.length > WARNINGS_SHOWN && (
+            <Problem text={`And ${warnings.length - WARNINGS_SHOWN} more: \`cafctl account show\` lists all.`} />
+          )}
           {missing.length > 0 && (
             <Problem
               text={`Some figures are not known. Missing: ${missing.slice(0, MISSING_SHOWN).join("; ")}${more}.`}
             />
           )}
+          <OutsidePositions accounts={accounts} />
           <div class="columns even">
             <Exposure accounts={accounts} />
             <ProfitPlot accounts={accounts} samples={samples} />
@@ -156,7 +179,7 @@ export function RiskPage({dashboard}: {dashboard: Dashboard}): VNode {
         </div>
       )}
       <Problems sources={histories} />
-      <OrderPlots samples={samples} />
+      <OrderPlots samples={samples} unknown={unknown} />
       {accounts && <Margin accounts={accounts} />}
     </>
   );

@@ -2,8 +2,7 @@ import type {VNode} from "preact";
 import {ActionButton} from "../actions/dialog";
 import {flatten} from "../actions/trading";
 import {stream} from "../api/stream";
-import type {AccountBalance, Accounts, ExchangeAccount, Holder, Holding, Order, Profit} from "../api/types";
-import {useView} from "../api/views";
+import type {AccountBalance, AccountOverview, ExchangeAccount, Holder, Holding, Profit} from "../api/types";
 import {age, money, percent, rounded, signed, UNKNOWN} from "../format";
 import {Amount} from "../parts/amount";
 import {State} from "../parts/badges";
@@ -14,7 +13,6 @@ import {useStrategies} from "../strategies/halts";
 import {UseBar} from "../strategies/limits";
 import {ALL, scopeTitle} from "../strategies/rules";
 import {
-  coinsByExchange,
   fullestUsage,
   liquidationPermille,
   lossPercent,
@@ -28,7 +26,7 @@ import {
 } from "./figures";
 
 interface Props {
-  accounts: Accounts;
+  accounts: AccountOverview;
 }
 
 export function Gain({of, currency}: {of: string | null; currency: string | null}): VNode {
@@ -42,13 +40,13 @@ export function Exposure({accounts}: Props): VNode {
     <section class="card">
       <header>
         <h2>Exposure by coin</h2>
-        <span class="muted">over all exchanges, without options</span>
+        <span class="muted">of all pools, without options</span>
       </header>
       <DataTable
         label="Exposure"
         rows={accounts.exposure}
         rowKey={({coin}) => coin}
-        empty="No coin is held."
+        empty="The pools hold no coin."
         columns={[
           {name: "Coin", cell: ({coin}) => <b>{coin}</b>},
           {
@@ -64,11 +62,13 @@ export function Exposure({accounts}: Props): VNode {
           {
             name: "By exchange",
             cell: ({coin}) =>
-              coinsByExchange(accounts, coin).map(([exchange, coins]) => (
-                <div key={exchange} class="share">
-                  <span class="muted">{exchange}</span> {signed(rounded(coins, 4))}
-                </div>
-              )),
+              accounts.exposure_by_exchange
+                .filter((part) => part.coin === coin)
+                .map(({exchange, size}) => (
+                  <div key={exchange} class="share">
+                    <span class="muted">{exchange}</span> {signed(rounded(size, 4))}
+                  </div>
+                )),
           },
         ]}
       />
@@ -89,7 +89,6 @@ function Liquidation({of}: {of: Holding}): VNode {
 
 export function Positions({accounts: {keys, pools, currency}}: Props): VNode {
   const isByKey = parameter("by") === "key";
-  const stops = useView<Order>({view: "orders", query: {state: "untriggered", limit: "500"}});
   return (
     <section class="card" aria-label="Open positions">
       <header>
@@ -118,7 +117,7 @@ export function Positions({accounts: {keys, pools, currency}}: Props): VNode {
             name: "Instrument",
             cell: ({pool, instrument}) => <a href={linkTo("orders", {connection: pool, instrument})}>{instrument}</a>,
           },
-          {name: "Stop", cell: (row) => <State {...stopState(row, stops.rows)} />},
+          {name: "Stop", cell: (row) => <State {...stopState(row)} />},
           {
             name: "Size",
             kind: "number",

@@ -1,7 +1,7 @@
 // The halt button, and what every view says while a halt is in force.
 import type {VNode} from "preact";
 import {ActionButton} from "../actions/dialog";
-import {halt, resume} from "../actions/trading";
+import {changeHalt, halt, resume} from "../actions/trading";
 import {stream} from "../api/stream";
 import type {Table} from "../api/subscription";
 import type {Halt, Strategies} from "../api/types";
@@ -23,15 +23,17 @@ interface ButtonProps {
   label?: string;
 }
 
+/** With a label of its own it always offers a full halt, as one expects of the button in the header. */
 export function HaltButton({scope, halts, label}: ButtonProps): VNode {
-  const isHalted = halts.some((each) => each.scope === scope);
-  return <ActionButton label={label ?? (isHalted ? "Change halt" : "Halt")} action={halt(scope, isHalted)} />;
+  const inForce = halts.find((each) => each.scope === scope);
+  if (inForce && !label) return <ActionButton label="Change halt" action={changeHalt(inForce)} />;
+  return <ActionButton label={label ?? "Halt"} action={halt(scope, inForce !== undefined)} />;
 }
 
 /** Absent unless the scope has a halt of its own. */
 export function ResumeButton({scope, halts, label = "Resume"}: ButtonProps): VNode | null {
-  const scopes = halts.map((each) => each.scope);
-  return scopes.includes(scope) ? <ActionButton label={label} action={resume(scope, scopes)} /> : null;
+  const inForce = halts.find((each) => each.scope === scope);
+  return inForce ? <ActionButton label={label} action={resume(inForce, halts)} /> : null;
 }
 
 /** One line however many halts there are, because it stays on the screen. */
@@ -48,6 +50,11 @@ export function HaltBanner({view: {halts, error}}: {view: StrategiesView}): VNod
     <p class="banner halt-banner">
       <b role="alert">{haltSentence(widest)}</b>
       <span>since {time(widest.at_ms, stream.now, "s")} UTC</span>
+      {widest.flatten && (
+        <span class="reason" title={widest.flatten.text}>
+          {widest.flatten.text}
+        </span>
+      )}
       {widest.reason && (
         <q class="reason" title={widest.reason}>
           {widest.reason}

@@ -2,7 +2,8 @@ import type {VNode} from "preact";
 import {ActionButton} from "../actions/dialog";
 import {revokeKey} from "../actions/trading";
 import {stream} from "../api/stream";
-import type {Dashboard, Halt, Limited, StrategyKey, StrategySession} from "../api/types";
+import type {Dashboard, Halt, Limited, Program, StrategyKey, StrategySession} from "../api/types";
+import {useView} from "../api/views";
 import {count, span, time} from "../format";
 import {State} from "../parts/badges";
 import {Facts, Search} from "../parts/controls";
@@ -10,7 +11,8 @@ import {type Column, DataTable, Problem, Problems} from "../parts/data_table";
 import {linkTo, parameter} from "../route";
 import {HaltButton, ResumeButton, useStrategies} from "./halts";
 import {LimitsAndUse} from "./limits";
-import {haltOfPool, haltsAround, haltSentence, haltWord, keyState, scopeTitle} from "./rules";
+import {ProgramHosts} from "./program";
+import {haltOfPool, haltsAround, haltSentence, haltWord, KEY_TONES, scopeTitle} from "./rules";
 
 /** More would make the page slow to answer a click. */
 const KEYS_SHOWN_MAX = 30;
@@ -34,6 +36,7 @@ function Halts({halts}: {halts: Halt[]}): VNode {
           {name: "State", cell: (halt) => <State of={haltWord(halt)} tone="bad" />},
           {name: "Keeps orders", cell: (halt) => (halt.keep_orders ? "yes" : "no")},
           {name: "Since, UTC", kind: "code", cell: (halt) => time(halt.at_ms, stream.now, "s")},
+          {name: "Flatten", kind: "text", cell: ({flatten}) => flatten?.text},
           {name: "Reason", kind: "text", cell: ({reason}) => reason},
           ...(stream.scopes.includes("operate") ? [action] : []),
         ]}
@@ -46,10 +49,16 @@ function Sessions({sessions}: {sessions: StrategySession[]}): VNode {
   if (sessions.length === 0) return <>none</>;
   return (
     <ul class="sessions">
-      {sessions.slice(0, SESSIONS_SHOWN_MAX).map(({name, lease, nodes, node_lost: isLost}) => (
+      {sessions.slice(0, SESSIONS_SHOWN_MAX).map(({name, lease, nodes, node_lost: isLost, waiting}) => (
         <li key={lease}>
           {name}{" "}
-          {isLost ? <span class="warn">has lost its node</span> : <span class="muted">on {nodes.join(", ")}</span>}
+          {isLost ? (
+            <span class="warn">has lost its node</span>
+          ) : (
+            <span class="muted">
+              {waiting && "waits "}on {nodes.join(", ")}
+            </span>
+          )}
         </li>
       ))}
       {sessions.length > SESSIONS_SHOWN_MAX && <li class="muted">and {sessions.length - SESSIONS_SHOWN_MAX} more</li>}
@@ -57,14 +66,29 @@ function Sessions({sessions}: {sessions: StrategySession[]}): VNode {
   );
 }
 
-function KeyCard({of: key, halts, isCutOff}: {of: StrategyKey; halts: Halt[]; isCutOff: boolean}): VNode {
+function OpenOrders({of: {name, open_orders: open}}: {of: StrategyKey}): VNode {
+  return <a href={linkTo("orders", {key: name})}>{count(open)}</a>;
+}
+
+function leaseText({lease_ms: longest, lease_in_use_ms: inUse}: StrategyKey): string {
+  return inUse ? span(inUse) : longest === 0 ? "off" : `up to ${span(longest)}`;
+}
+
+interface KeyProps {
+  of: StrategyKey;
+  program?: Program;
+  halts: Halt[];
+  isCutOff: boolean;
+}
+
+function KeyCard({of: key, program, halts, isCutOff}: KeyProps): VNode {
   const scope = `key:${key.name}`;
   const around = haltsAround(key, halts).slice(0, 3);
   return (
     <section class="card strategy" aria-label={`Key ${key.name}`}>
       <header>
         <h2>Key {key.name}</h2>
-        {isCutOff ? <State of="unknown" /> : <State {...keyState(key, halts)} />}
+        {isCutOff ? <State of="unknown" /> : <State of={key.state} tone={KEY_TONES[key.state]} />}
         <span class="muted">
           {key.may_trade ? around.map(haltSentence).join(" · ") : "It may not trade, and sees the orders of all keys."}
         </span>
@@ -79,11 +103,12 @@ function KeyCard({of: key, halts, isCutOff}: {of: StrategyKey; halts: Halt[]; is
           <Facts
             of={[
               ["Pools", key.pools.join(", ") || "all"],
-              ["Open orders", count(key.open_orders)],
-              ["Lease", key.lease_ms === 0 ? "off" : span(key.lease_ms)],
+              ["Open orders", <OpenOrders of={key} />],
+              ["Lease", leaseText(key)],
               ["Sessions", <Sessions sessions={key.sessions} />],
             ]}
           />
+          {program && <ProgramHosts program={program} />}
           <LimitsAndUse scope={scope} of={key} />
         </>
       )}
@@ -128,6 +153,7 @@ function NoKeys(): VNode {
 }
 
 function Keys({keys, halts, isCutOff}: {keys: StrategyKey[]; halts: Halt[]; isCutOff: boolean}): VNode {
+  const programs = useView<Program>(keys.some(({exclusive}) => exclusive) ? {view: "programs"} : undefined);
   const wanted = parameter("key").toLowerCase();
   const matching = keys.filter(({name}) => name.includes(wanted));
   const valid = matching.filter(({revoked}) => !revoked).sort((a, b) => Number(b.may_trade) - Number(a.may_trade));
@@ -145,8 +171,15 @@ function Keys({keys, halts, isCutOff}: {keys: StrategyKey[]; halts: Halt[]; isCu
         </div>
       )}
       {wanted ? matching.length === 0 && <p class="card empty">No key matches.</p> : valid.length === 0 && <NoKeys />}
+      <Problems sources={[programs]} />
       {valid.slice(0, KEYS_SHOWN_MAX).map((key) => (
-        <KeyCard key={key.name} of={key} halts={halts} isCutOff={isCutOff} />
+        <KeyCard
+          key={key.name}
+          of={key}
+          program={programs.rows.find(({name}) => name === key.name)}
+          halts={halts}
+          isCutOff={isCutOff}
+        />
       ))}
       {valid.length > KEYS_SHOWN_MAX && (
         <Problem text={`The first ${KEYS_SHOWN_MAX} of ${valid.length} keys are shown. Search for the others.`} />
@@ -163,7 +196,7 @@ function Keys({keys, halts, isCutOff}: {keys: StrategyKey[]; halts: Halt[]; isCu
             empty=""
             columns={[
               {name: "Key", cell: ({name}) => name},
-              {name: "Open orders", cell: (key) => count(key.open_orders)},
+              {name: "Open orders", cell: (key) => <OpenOrders of={key} />},
               {name: "Positions", kind: "text", cell: positionsText},
             ]}
           />

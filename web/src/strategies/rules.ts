@@ -28,19 +28,10 @@ export function widestFirst(halts: Halt[]): Halt[] {
   return [...halts].sort((a, b) => rank(a) - rank(b));
 }
 
-/** Of the halts of these scopes, the one that lets least pass. */
-function strictest(halts: Halt[], scopes: string[]): Halt | undefined {
-  const found = halts.filter(({scope}) => scopes.includes(scope));
-  return found.find(({mode}) => mode === "halted") ?? found[0];
-}
-
+/** Of the halts that hold for all its orders, the one that lets least pass. */
 export function haltOfPool(name: string, halts: Halt[]): Halt | undefined {
-  return strictest(halts, [ALL, `pool:${name}`]);
-}
-
-/** A pool's halt stops a key only if the key has no other pool. */
-export function haltOfKey({name, pools}: StrategyKey, halts: Halt[]): Halt | undefined {
-  return strictest(halts, [ALL, `key:${name}`, ...(pools.length === 1 ? [`pool:${pools[0]}`] : [])]);
+  const found = halts.filter(({scope}) => scope === ALL || scope === `pool:${name}`);
+  return found.find(({mode}) => mode === "halted") ?? found[0];
 }
 
 /** The halts of other scopes that hold for some or all of a key's orders. */
@@ -50,17 +41,18 @@ export function haltsAround({pools}: StrategyKey, halts: Halt[]): Halt[] {
   return widestFirst(halts).filter(({scope}) => scope === ALL || isOfItsPool(scope));
 }
 
-/** In the words of `cafctl key ls`. */
-export function keyState(key: StrategyKey, halts: Halt[]): {of: string; tone: Tone} {
-  if (key.revoked) return {of: "revoked", tone: "quiet"};
-  if (!key.may_trade) return {of: "read-only", tone: "quiet"};
-  const halt = haltOfKey(key, halts);
-  if (halt) return {of: haltWord(halt), tone: "bad"};
-  if (key.sessions.some(({node_lost: isLost}) => !isLost)) return {of: "active", tone: "good"};
-  if (key.sessions.length > 0) return {of: "node lost", tone: "warn"};
-  if (key.open_orders === 0) return {of: "idle", tone: "quiet"};
-  return key.lease_ms === 0 ? {of: "active", tone: "good"} : {of: "cancelling", tone: "warn"};
-}
+export const KEY_TONES: Record<StrategyKey["state"], Tone> = {
+  revoked: "quiet",
+  "read-only": "quiet",
+  halted: "bad",
+  "reduce-only": "bad",
+  held: "good",
+  "not held": "warn",
+  active: "good",
+  "node lost": "warn",
+  cancelling: "warn",
+  idle: "quiet",
+};
 
 export function toneOfUse(percent: number): Tone | undefined {
   return percent >= 100 ? "bad" : percent >= NEARLY_FULL_PERCENT ? "warn" : undefined;
