@@ -63,6 +63,7 @@ ci_packages() {
 full_packages() {
   ci_packages
   printf '%s\n' clang-22 libclang-rt-22-dev erlang-base lintian
+  printf '%s\n' nginx-light # the page's login test starts its own; the package's service is not used
 }
 
 # require_tool NAME LEAST_VERSION COMMAND...: the command prints the version.

@@ -7,6 +7,11 @@ import {chromium} from "playwright-core";
 const SKIPPED = 77;
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+export function skip(why) {
+  console.log(`skipped: ${why}`);
+  process.exit(SKIPPED);
+}
+
 /** Ends the process as a skipped test where there is no browser. */
 export function launchBrowser() {
   const executablePath =
@@ -14,10 +19,7 @@ export function launchBrowser() {
     process.env.PATH.split(delimiter)
       .map((folder) => join(folder, "chromium"))
       .find(existsSync);
-  if (!executablePath) {
-    console.log("skipped: there is no chromium; scripts/setup.sh --test installs it");
-    process.exit(SKIPPED);
-  }
+  if (!executablePath) skip("there is no chromium; scripts/setup.sh --test installs it");
   // No name resolves, so the browser reaches nothing but this machine.
   return chromium.launch({
     executablePath,

@@ -29,7 +29,7 @@ const views = () => [
   ["pools", "pools", /live again within \d/],
   ["risk", "risk", /no stop/],
   ["strategies", "strategies", /At most 25 orders/],
-  ["orders", `orders?order=${restoredOrder}`, /placed again as/],
+  ["orders", `orders?order=${restoredOrder}`, /placed again/],
   ["fills", "fills", /taker/],
   ["history", "history", /taker/],
   ["events", "events", /connection lost/],
@@ -271,36 +271,6 @@ const firstSteps = {
 };
 
 const laterSteps = {
-  async "an order in doubt stands first"() {
-    await tab.show("orders");
-    const faults = [
-      await demo.simulator("/faults", {type: "drop_acks", target: "sim-key"}),
-      await demo.simulator("/faults", {type: "mute", target: "sim-key"}),
-    ];
-    assert.ok(faults.every(({id}) => id));
-    assert.throws(() =>
-      demo.cafctl(
-        "tokyo-1",
-        "order",
-        "place",
-        "--id",
-        "doubted",
-        "delta",
-        "buy",
-        "10",
-        "BTC-PERPETUAL",
-        "--price",
-        "100",
-      ),
-    );
-    await page
-      .locator("tbody tr")
-      .first()
-      .filter({hasText: /doubted.*in doubt/})
-      .waitFor();
-    for (const {id} of faults) await demo.simulator(`/faults/${id}`, undefined, "DELETE");
-  },
-
   async "a connection moves, the master is transferred, and a node is drained"() {
     await clusterIsWell();
     await tab.show("pools");

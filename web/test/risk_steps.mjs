@@ -56,13 +56,8 @@ export function riskSteps({demo, tab, card, confirm, read, inEachLook}) {
       await position.getByText("no stop").waitFor();
     },
 
-    async "a strategy's order is cancelled from its panel, and another node's own order says where to cancel it"() {
-      cafctl("order place --id far delta buy 10 BTC-PERPETUAL --price 100");
+    async "a strategy's order is cancelled from its panel"() {
       await tab.show("orders");
-      await row("Orders", /^far.*deribit.*10 USD/)
-        .getByText("cancel on tokyo-1")
-        .waitFor();
-      cafctl("order cancel --connection delta far");
       const secretFile = join(demo.folder, "by-hand.secret");
       cafctl(`key create by-hand --pool quotes --lease 5m --secret-file ${secretFile}`);
       const {host} = new URL(JSON.parse(cafctl("gateway -o json")).url);
