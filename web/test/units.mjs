@@ -358,7 +358,7 @@ test("lapses that fill their list are counted as at least so many", () => {
   assert.match(lapseSentence("a", events.slice(0, 5), 1000), /lapsed 2 times/);
 });
 
-test("what all nodes tell is listed once, from a node that has seen it happen, and a full list says where it ends", () => {
+test("what all nodes tell is listed once, from a node that saw it, and a full list says where it ends", () => {
   const events = [
     ["restarted", "connection_lost", "9", true],
     ["a", "connection_lost", "1"],

@@ -43,7 +43,8 @@ export function lapseSentence(node: string, roleChanges: NodeEvent[], now: numbe
     roleChanges.length >= ROLE_CHANGES_READ && roleChanges.every(({at}) => now - Date.parse(at) < RECENT_MS);
   const times = `${isCut ? "at least " : ""}${counted(lapses.length, "time")}`;
   const longest = span(Math.max(...lapses.map(lengthOf)));
-  return `The master's lease lapsed ${times} in ten minutes on ${node}, for up to ${longest}. A host or the network stalls.`;
+  const lapsed = `The master's lease lapsed ${times} in ten minutes on ${node}, for up to ${longest}.`;
+  return `${lapsed} A host or the network stalls.`;
 }
 
 /** Of one node's events, those that are news, newest first. A node is down from when it was last reached. */
