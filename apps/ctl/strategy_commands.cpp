@@ -278,6 +278,8 @@ exit_code flatten_positions(const options& chosen, const flatten_options& wanted
     return fail(chosen, said.fault());
   const auto result = said.body();
   put(chosen.as_json ? json_line(said.value()) : flatten_text(result, chosen.how));
+  if (!chosen.as_json && result.flat().get())
+    put(fmt::format("`cafctl resume --{}` lifts the halt\n", wanted.scope.is_all ? "all" : scope_name(wanted.scope)));
   if (!chosen.as_json)
     for (const auto each : result.warnings())
       base::write_error(fmt::format("cafctl: warning: {}\n", each));
