@@ -328,7 +328,7 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
     async def test_after_a_lost_response_only_a_conclusive_answer_ends_the_doubt(self):
         client = await self.connect(timeout=3)
         for code, reason, text, kind, said in (
-                (1, "over_budget", "", cafnode.Unknown, "a try has had no outcome"),
+                (1, "over_budget", "this request has sent nothing", cafnode.Unknown, "had no outcome.*not sent again$"),
                 (2, "order_in_doubt", "this order was placed before: nothing", cafnode.Unknown, "has no outcome yet"),
                 (1, "no_funds", "", cafnode.Refused, "^no_funds")):
             async def refuse_all():

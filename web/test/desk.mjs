@@ -96,8 +96,8 @@ export async function startDesk(names) {
     end,
     startNode,
     signal: (name, signal) => running.get(name).kill(signal),
-    cafctl: (line, node = names[0]) =>
-      execFileSync(join(BIN, "cafctl"), [...address(node), "--timeout", "20s", ...line.split(" ")], {
+    cafctl: (line, node = names[0], timeout = "20s") =>
+      execFileSync(join(BIN, "cafctl"), [...address(node), "--timeout", timeout, ...line.split(" ")], {
         env: {},
         encoding: "utf8",
       }),

@@ -241,7 +241,7 @@ const orderSteps = {
     await tab.show("orders");
     const faults = [];
     for (const type of ["drop_acks", "mute"]) faults.push(await simulator("/faults", {type, target: "sim-key-1"}));
-    assert.throws(() => cafctl(`order place --id doubted quotes-2 buy 10 ${BTC} --price 100`));
+    assert.throws(() => cafctl(`order place --id doubted quotes-2 buy 10 ${BTC} --price 100`, FIRST, "2s"));
     await rows("Orders", "")
       .first()
       .filter({hasText: /doubted.*in doubt/})
