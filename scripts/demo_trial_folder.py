@@ -194,8 +194,12 @@ class TrialFolder:
         replace_text(self.run / "simulator.json", json.dumps(ports))
         replace_text(self.run / "venue", exchange.venue)
         demo_paths.write_token(self.simulator_token)
-        for file, kind in ((self.node_file, "Node"), (self.cluster_file, "Cluster")):
-            replace_text(file, demo_config.trial_document(kind, exchange, ports[0]))
+        # With a configured token, a page's login outlives the node that serves it.
+        demo_paths.write_token(self.run / "control.token")
+        token = json.dumps(str(self.run / "control.token"), ensure_ascii=False)
+        access = f"control:\n  tokens: {{operate: {token}, trade: {token}}}\n"
+        for file, kind, more in ((self.node_file, "Node", access), (self.cluster_file, "Cluster", "")):
+            replace_text(file, demo_config.trial_document(kind, exchange, ports[0]) + more)
 
     def _choose_member(self, region: str) -> Member:
         """A stopped node of the region comes back, with its name, its state and the ports that are still free."""

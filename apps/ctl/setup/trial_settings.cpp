@@ -70,7 +70,7 @@ void carry_values(const document_node& before, const document_node& after, docum
       carried.taken.push_back(prefix + key);
   for (const auto& [key, value] : new_values) {
     const auto* old = old_values[key];
-    if (old != nullptr && conf::write_document(*old) == conf::write_document(*value))
+    if (old != nullptr && conf::is_same_value(*old, *value))
       continue;
     if (is_named_list(key, *value)) {
       carry_entries(old, *value, conf::ensure_member(into, key, node_kind::list), prefix + key, carried);
@@ -89,7 +89,7 @@ void carry_entries(const document_node* before, const document_node& after, docu
     const auto* own = conf::member_of(entry, "name");
     const auto name = own == nullptr ? std::string{} : own->text;
     const auto* old = entry_named(before, name);
-    if (old != nullptr && conf::write_document(*old) == conf::write_document(entry))
+    if (old != nullptr && conf::is_same_value(*old, entry))
       continue;
     if (auto* target = entry_named(&into, name); target != nullptr && old != nullptr)
       carry_values(*old, entry, *target, path + "." + name + ".", carried);
