@@ -4,6 +4,7 @@
 #include "conf/cluster_document.hpp"
 #include "conf/document_edit.hpp"
 #include "conf/section_merge.hpp"
+#include "conf/text_edit.hpp"
 #include "control/generated/received.hpp"
 #include "runtime/net/local_folders.hpp"
 
@@ -35,9 +36,7 @@ void flatten_values(const document_node& map, const std::string& prefix, values_
 }
 
 document_node parsed_document(const std::string& text) {
-  const conf::source from{{}, text};
-  conf::fault_sink unused{from};
-  return conf::parse_document(from, unused).value_or(document_node{});
+  return conf::tree_of({{}, text}).value_or(document_node{});
 }
 
 template<class List>
@@ -127,8 +126,7 @@ carried_settings carry_settings(const trial_versions& trial, std::string text) {
   carried_settings carried{std::move(text)};
   auto document = parsed_document(carried.text);
   carry_values(parsed_document(trial.first), parsed_document(trial.latest), document, "", carried);
-  if (!carried.taken.empty()) // The tree has no comments, so those above it are put back.
-    carried.text = carried.text.substr(0, carried.text.find("apiVersion")) + conf::write_document(document);
+  carried.text = conf::edited_text({{}, carried.text}, parsed_document(carried.text), document);
   return carried;
 }
 
