@@ -195,7 +195,8 @@ def a_push_ends_with_its_runner(binaries, market):
     with runs(binaries) as run, node(binaries, market.port, "--allow-chaos", "--state", run.folder / "state") as one:
         def text():
             return one.ask("GET", "/api/v1/config/version")[1]["text"]
-        runner = run.start("killed", pushes, "--node", one.socket.name, cwd=one.socket.parent)
+        runner = run.start("killed", pushes, "--node", one.socket.name, "--exchange", market.control,
+                           cwd=one.socket.parent)
         wait_for("the push runs", lambda: "intensity: 0" in text())
         wait_for("an operator sets another key", lambda: subprocess.run(
             [binaries / "cafctl", "--addr", one.socket, "config", "set", "drain_timeout=41s"],

@@ -11,8 +11,9 @@ import {join} from "node:path";
 import {eventually, launchBrowser, openTab, screenshot} from "./browser.mjs";
 import {BIN} from "./demo.mjs";
 
-const [NODES, CONNECTIONS, ORDERS, TRADING_CONNECTIONS] = [15, 5000, 20_000, 10];
+const [NODES, CONNECTIONS, ORDERS, TRADING_CONNECTIONS] = [15, 5000, 20_000, 2];
 const REGIONS = ["tokyo", "singapore", "frankfurt", "london", "us-east-1"];
+const SENDERS = 40;
 const CLICK_MS_MAX = 200;
 const GROWTH_MAX = 1.1;
 const minutes = Number(process.argv[2] ?? 1);
@@ -67,7 +68,6 @@ function startNode(node, exchangePort, firstPort) {
       port: firstPort + node,
       seeds: [`127.0.0.1:${firstPort + (node ? 0 : 1)}`],
       lease: "1s",
-      orders_need_lease: false,
       heartbeat: {interval: "100ms", timeout: "1s"},
     },
     exchanges: [
@@ -76,22 +76,21 @@ function startNode(node, exchangePort, firstPort) {
         venue: "deribit",
         url: `ws://127.0.0.1:${exchangePort}/ws/api/v2`,
         auth: {method: "none"},
-        rate: {matching: {per_second: 1000, burst: 1000}, other: {credits: 10_000_000, per_second: 10_000_000}},
+        rate: {matching: {per_second: 10_000, burst: 10_000}, other: {credits: 10_000_000, per_second: 10_000_000}},
+        limits: {frame_max: "16MiB"},
         connections: [
-          {name: "prices", account: "public", count: shareOf(CONNECTIONS, node) - TRADING_CONNECTIONS},
+          {name: "prices", account: "public", count: shareOf(CONNECTIONS - TRADING_CONNECTIONS, node)},
           {
             name: "orders",
             count: TRADING_CONNECTIONS,
-            auth: {
-              client_id: `sim-key-${node + 1}`,
-              client_secret: {from: "file", path: join(folder, `${node}.secret`)},
-            },
+            pool: {lost_after: "30s", rebalance: false},
+            auth: {client_id: "sim-key", client_secret: {from: "file", path: join(folder, "secret")}},
           },
         ],
       },
     ],
   };
-  writeFileSync(join(folder, `${node}.secret`), `sim-secret-${node + 1}`, {mode: 0o600});
+  writeFileSync(join(folder, "secret"), "sim-secret", {mode: 0o600});
   writeFileSync(join(folder, `${node}.yaml`), JSON.stringify(config));
   start("caf-node", [
     "--config",
@@ -102,18 +101,19 @@ function startNode(node, exchangePort, firstPort) {
   ]);
 }
 
-async function placeOrders(node) {
-  for (let number = 0; number < shareOf(ORDERS, node); ++number) {
+/** Many at a time, since all nodes read each entry of the log, and an entry can hold many orders. */
+async function placeOrders(sender) {
+  for (let number = sender; number < ORDERS; number += SENDERS) {
     const order = {
-      id: `o-${node}-${number}`,
-      connection: `orders-${(number % TRADING_CONNECTIONS) + 1}`,
+      id: `o-${number}`,
+      connection: "orders",
       side: "buy",
       instrument: "BTC-PERPETUAL",
       amount: "10",
       price: String(20_000 + number),
     };
     let answer;
-    const isPlaced = async () => (answer = await ask(node, "POST", "orders", order)).outcome;
+    const isPlaced = async () => (answer = await ask(0, "POST", "orders", order)).outcome;
     await eventually(`${order.id} is placed`, isPlaced).catch((cause) => {
       throw new Error(`the last answer was ${JSON.stringify(answer)}`, {cause});
     });
@@ -121,9 +121,7 @@ async function placeOrders(node) {
 }
 
 async function startCluster() {
-  const settings = ["connections_per_ip_max=0", `accounts=${NODES}`, "credits=false", "step_ms=1000"].flatMap(
-    (each) => ["--set", each],
-  );
+  const settings = ["connections_per_ip_max=0", "credits=false", "step_ms=1000"].flatMap((each) => ["--set", each]);
   const [banner] = await once(
     start("exchange-sim", ["--port", "0", "--control-port", "0", ...settings], "pipe").stdout,
     "data",
@@ -135,10 +133,10 @@ async function startCluster() {
     ((await ask(0, "GET", "dashboard")).nodes ?? []).reduce((sum, each) => sum + figure(each), 0);
   await eventually(
     "all connections are live",
-    async () => (await total(({health}) => health?.live ?? 0)) === CONNECTIONS,
+    async () => (await total(({health}) => health?.live ?? 0)) >= CONNECTIONS,
     180,
   );
-  await Promise.all(nodes.map(placeOrders));
+  await Promise.all(Array.from({length: SENDERS}, (_, sender) => placeOrders(sender)));
   await eventually("all orders are open", async () => (await total(({orders}) => orders.open)) === ORDERS);
 }
 
