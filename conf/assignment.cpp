@@ -153,6 +153,8 @@ base::result<std::vector<assignment>, std::string> parse_assignments(std::string
     if (std::ranges::count(all, wanted.written, &assignment::written) > 1)
       return base::failure{wanted.written + " is given twice"};
     if (const auto text = base::trim_blanks(line); !text.empty()) {
+      if (text.contains('\r'))
+        return base::failure{fmt::format("the value of {} has a line break", wanted.written)};
       wanted.value = parse_assigned_value(wanted.key, text);
       if (!wanted.value)
         return base::failure{

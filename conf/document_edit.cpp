@@ -110,9 +110,15 @@ void revert_change(document_node& node, const document_node& before, const docum
     else if (member != node.members.end())
       revert_change(member->value, old != nullptr ? *old : document_node{}, changed);
   }
-  for (const auto& member : before.members)
-    if (value_at(after, member.key) == nullptr && value_at(node, member.key) == nullptr)
+  for (const auto& member : before.members) {
+    if (value_at(after, member.key) != nullptr)
+      continue;
+    if (value_at(node, member.key) == nullptr)
       node.members.push_back(member);
+    else // the change has emptied this section, and another has begun it anew
+      revert_change(ensure_member(node, member.key, node_kind::map), member.value,
+                    {.kind = node_kind::map, .at = {}, .text = {}, .items = {}, .members = {}});
+  }
 }
 
 // NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth

@@ -157,7 +157,7 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
     // The cluster's first version has none before it, and a section may concern other nodes alone.
     const auto note = egress_note_since(chosen, false, own_version);
     put(note.empty() ? egress_note_since(chosen, true, done.body().version().get() - 1) : note);
-  } else if (!how.settings.empty()) {
+  } else {
     put(undo_text(done.body().version().get() - 1, done.body().version().get(), true));
   }
   return exit_code::ok;
@@ -191,7 +191,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
     put(status ? config_waiting_text(status.value(), chosen.how)
                : "whether some of it waits for a restart: cafctl config status\n");
     // If another change has come in between, no version lacks only this one.
-    if (has_changed && !how.settings.empty() && version == own_version + 1)
+    if (has_changed && how.file.empty() && version == own_version + 1)
       put(undo_text(own_version, version, false));
   }
   warn_of_cluster(chosen, has_changed ? "was changed" : "was asked");

@@ -4,7 +4,7 @@
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
 #include "chaos/stage/machine_time.hpp"
-#include "control/chaos/run_registry.hpp"
+#include "control/config/chaos_versions.hpp"
 #include "runtime/observe/timestamp.hpp"
 
 #include <boost/json/value.hpp>
@@ -17,8 +17,6 @@
 namespace cafnode::chaos {
 
 namespace {
-
-constexpr std::size_t pushes_max = 24; // the node's history has to keep each, and the version before
 
 /// A node that freezes or dies may do so before its answer has left.
 bool may_be_done(const call_failure& why) {
@@ -238,8 +236,9 @@ void node_injector::push_config(const fault_order& order, injected_fault& done) 
   const auto& hand = lease.hand();
   const auto change = value_of(order, "change");
   const bool is_kept = cluster_.is_launched();
-  done.refusal = !is_kept && pushes_.size() >= pushes_max ? fmt::format("more than {} changes in one run", pushes_max)
-                                                          : hand.why_not_settable(change);
+  done.refusal = !is_kept && pushes_.size() >= control::run_pushes_max
+                     ? fmt::format("more than {} changes in one run", control::run_pushes_max)
+                     : hand.why_not_settable(change);
   if (!done.refusal.empty())
     return;
   lease.send_report(); // only a node that knows the run can miss its runner

@@ -28,7 +28,7 @@ std::vector<run_report> run_registry::expire(base::time_point now, std::string_v
     if (report.state != "running" || now - each.heard < silence_max || report.run == holder)
       continue;
     report.state = "abandoned";
-    report.why = "its runner went silent, so its faults were healed";
+    report.why = "its runner went silent, so its faults were healed, its orders cancelled and its pushes taken back";
     report.faults.clear();
     abandoned.push_back(report);
   }

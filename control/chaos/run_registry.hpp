@@ -40,11 +40,6 @@ struct run_report {
   return "chaos-" + std::string{run_id} + "-";
 }
 
-/// The reason of each version of the configuration that a run pushes, by which the node can take it back.
-[[nodiscard]] inline std::string push_reason(std::string_view run_id) {
-  return "chaos run " + std::string{run_id};
-}
-
 struct known_run {
   run_report report; // its state is "abandoned" while its runner is not heard from
   base::wall_time began;

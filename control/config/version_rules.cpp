@@ -1,5 +1,6 @@
 #include "control/config/version_rules.hpp"
 
+#include "control/config/chaos_versions.hpp"
 #include "runtime/base/json_text.hpp"
 
 #include <fmt/format.h>
@@ -96,11 +97,14 @@ std::vector<std::uint64_t> surplus(const std::vector<version_entry>& kept) {
     return v.state == version_state::proposed || (running && v.number == running->number) ||
            (stable && v.number == stable->number);
   };
+  std::vector<std::uint64_t> of_runs;
+  for (const auto& push : standing_pushes(kept))
+    of_runs.insert(of_runs.end(), {push.before, push.version});
   std::vector<std::uint64_t> out;
   for (const auto& version : kept) {
     if (kept.size() - out.size() < versions_max)
       break;
-    if (!is_needed(version))
+    if (!is_needed(version) && !std::ranges::contains(of_runs, version.number))
       out.push_back(version.number);
   }
   return out;

@@ -165,7 +165,7 @@ private:
   void publish(config_step what, std::string cause, std::uint64_t version, observe::field_list fields = {});
   caf::result<config_answer> take_back_run(config_wish wish);
   /// No run outlives the node's process, so what one has pushed up to this version is taken back.
-  void take_back_leftovers(std::uint64_t first_version);
+  void take_back_leftovers(std::uint64_t first_version, base::duration pause = std::chrono::seconds{1});
 
   config_outside outside_;
   const conf::node_config begun_; // what of it takes a restart of the node is what the node has

@@ -48,7 +48,7 @@ caf::result<config_answer> config_keeper::on_rollback(config_wish wish) {
   if (auto refused = why_rollback_takes_more(wish, version_.number, changes_in(*outside_.store)))
     return std::move(*refused);
   wish.name = fmt::format("version {}", wish.version);
-  wish.text = std::move(kept).value().text;
+  wish.text = without_ended_runs(*outside_.store, std::move(kept).value());
   if (wish.why.empty())
     wish.why = fmt::format("rollback to version {}", wish.version);
   return on_apply(wish, version_source::rollback);
@@ -62,15 +62,17 @@ caf::result<config_answer> config_keeper::take_back_run(config_wish wish) {
   return on_apply(wish, version_source::rollback);
 }
 
-void config_keeper::take_back_leftovers(std::uint64_t first_version) {
+void config_keeper::take_back_leftovers(std::uint64_t first_version, base::duration pause) {
   config_wish wish;
   wish.run = run_left_in(*outside_.store, text_, first_version);
   wish.who = "caf-node";
   wish.by_owner = true;
+  wish.what = config_question::rollback;
   if (!wish.run.empty())
-    leftover_timer_ = after(again_after, [this, first_version, wish] {
-      static_cast<void>(take_back_run(wish));
-      take_back_leftovers(first_version);
+    leftover_timer_ = after(pause, [this, first_version, wish, pause] {
+      // A change needs a message to answer, and a timer has none.
+      process::tell_anonymous(caf::actor_cast<caf::actor>(this), wish);
+      take_back_leftovers(first_version, std::min<base::duration>(2 * pause, std::chrono::minutes{10}));
     });
 }
 

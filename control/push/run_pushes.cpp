@@ -1,59 +1,50 @@
 #include "control/push/run_pushes.hpp"
 
 #include "conf/settings.hpp"
-#include "control/chaos/run_registry.hpp"
 
-#include <algorithm>
+#include <limits>
 
 namespace cafnode::control {
 
 namespace {
 
-struct run_push {
-  std::string run_id;
-  std::uint64_t version = 0;
-  std::uint64_t before = 0; // the version that ran until then
-};
-
-/// Those that nothing has taken back yet, the newest first.
-std::vector<run_push> standing_pushes(const config_store& store) {
-  std::vector<run_push> pushes;
+std::vector<run_push> pushes_at(const config_store& store,
+                                std::uint64_t version = std::numeric_limits<std::uint64_t>::max()) {
   const auto history = store.history();
   if (!history)
-    return pushes;
-  const auto prefix = push_reason({});
-  std::uint64_t before = 0;
-  for (const auto& entry : history.value()) {
-    if (entry.state != version_state::committed && entry.state != version_state::stable)
-      continue;
-    if (entry.source == version_source::pushed && entry.why.starts_with(prefix))
-      pushes.push_back({entry.why.substr(prefix.size()), entry.number, before});
-    std::erase_if(pushes, [&entry](const run_push& push) { return entry.why == take_back_reason(push.run_id); });
-    before = entry.number;
-  }
-  std::ranges::reverse(pushes);
-  return pushes;
+    return {};
+  const auto& entries = history.value();
+  return standing_pushes({entries.begin(), std::ranges::upper_bound(entries, version, {}, &version_entry::number)});
+}
+
+std::string without_push(const config_store& store, const std::string& text, const run_push& push) {
+  const auto before = store.get(push.before);
+  const auto after = store.get(push.version);
+  return before && after ? conf::without_change(text, before.value().text, after.value().text) : text;
 }
 
 } // namespace
 
 std::string without_run(const config_store& store, std::string text, std::string_view run_id) {
-  for (const auto& push : standing_pushes(store))
+  for (const auto& push : pushes_at(store))
     if (push.run_id == run_id)
-      if (const auto before = store.get(push.before), after = store.get(push.version); before && after)
-        text = conf::without_change(text, before.value().text, after.value().text);
+      text = without_push(store, text, push);
   return text;
 }
 
+std::string without_ended_runs(const config_store& store, config_version version) {
+  const auto standing = pushes_at(store);
+  for (const auto& push : pushes_at(store, version.entry.number))
+    if (!std::ranges::contains(standing, push.version, &run_push::version))
+      version.text = without_push(store, version.text, push);
+  return std::move(version.text);
+}
+
 std::string run_left_in(const config_store& store, const std::string& text, std::uint64_t last_version) {
-  for (const auto& push : standing_pushes(store))
+  for (const auto& push : pushes_at(store))
     if (push.version <= last_version && without_run(store, text, push.run_id) != text)
       return push.run_id;
   return {};
-}
-
-std::string take_back_reason(std::string_view run_id) {
-  return "takes back the " + push_reason(run_id);
 }
 
 } // namespace cafnode::control

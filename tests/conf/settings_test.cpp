@@ -94,6 +94,10 @@ TEST_CASE("a change is taken back without what has followed it") {
     const cluster_document left{{}, without_change(with(pushed, later), two_exchanges, pushed)};
     CHECK(diff(left, cluster_document{{}, with(two_exchanges, later)}).empty());
   }
+  const auto tuned = with(two_exchanges, "supervisors.egress.intensity=33");
+  const auto emptied = with(tuned, "supervisors.egress.intensity=");
+  const auto both = without_change(with(emptied, "supervisors.services.intensity=44"), tuned, emptied);
+  CHECK((both.contains("intensity: 33") && both.contains("intensity: 44")));
   const auto pushed = with(two_exchanges, "log.level=warn");
   CHECK(without_change(with(pushed, "log.level=error"), two_exchanges, pushed) == with(pushed, "log.level=error"));
 }
@@ -136,6 +140,7 @@ TEST_CASE("a bad setting names its cause, and never its value") {
       {"auth.client_secret={hunter2", "not valid YAML"},
       {"auth.client_secret:hunter2==", "not KEY=VALUE"},
       {"log.level=info\nlog.level=warn", "twice"},
+      {"log.level=warn\rhunter2: 1", "line break"},
       {"\n", "nothing to set"},
       {many, "at most 64"}};
   for (const auto& each : cases) {
