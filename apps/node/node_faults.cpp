@@ -8,9 +8,9 @@
 
 #include <fmt/format.h>
 
-#include <cerrno>
 #include <csignal>
-#include <cstring>
+#include <mutex>
+#include <set>
 #include <sstream>
 #include <sys/resource.h>
 
@@ -37,6 +37,28 @@ base::failure<refusal> refuse(refusal_code code, std::string text) {
 std::optional<std::string> healed() {
   return std::nullopt;
 }
+
+/// The faults of one kind that are under way. They change the whole process, so the last one to end undoes that.
+template<class Value>
+class overlapping_faults {
+public:
+  /// `apply` gets the strongest value that is in force, and none after the last fault.
+  heal_function add(Value value, void (*apply)(std::optional<Value>)) {
+    const std::lock_guard guard{mutex_};
+    const auto own = values_.insert(value);
+    apply(*values_.rbegin());
+    return [this, own, apply] {
+      const std::lock_guard healing{mutex_};
+      values_.erase(own);
+      apply(values_.empty() ? std::nullopt : std::optional{*values_.rbegin()});
+      return healed();
+    };
+  }
+
+private:
+  std::mutex mutex_;
+  std::multiset<Value> values_;
+};
 
 outcome<heal_function> signal_self(int number) {
   const auto sent = host::send_signals_later({{answer_first, number}});
@@ -68,17 +90,16 @@ outcome<heal_function> step_clock(const blow& given) {
 
 /// No file may grow or be written to: what has to cope with a full disk gets EFBIG where that gives ENOSPC.
 outcome<heal_function> fill_disk(const blow&) {
-  rlimit before{};
-  if (::getrlimit(RLIMIT_FSIZE, &before) != 0)
-    return refuse(refusal_code::failed, std::strerror(errno));
-  if (before.rlim_cur == 0)
-    return refuse(refusal_code::failed, "writes are already failing");
-  const rlimit none{0, before.rlim_max};
-  if (::setrlimit(RLIMIT_FSIZE, &none) != 0)
-    return refuse(refusal_code::failed, std::strerror(errno));
-  return heal_function{[before]() -> std::optional<std::string> {
-    return ::setrlimit(RLIMIT_FSIZE, &before) == 0 ? std::nullopt : std::optional<std::string>{std::strerror(errno)};
-  }};
+  static const auto usual = [] {
+    rlimit limit{RLIM_INFINITY, RLIM_INFINITY};
+    ::getrlimit(RLIMIT_FSIZE, &limit);
+    return limit;
+  }();
+  static overlapping_faults<bool> under_way;
+  return under_way.add(true, [](std::optional<bool> is_full) {
+    const rlimit limit{is_full ? 0 : usual.rlim_cur, usual.rlim_max};
+    ::setrlimit(RLIMIT_FSIZE, &limit); // a soft limit below the hard one is never refused
+  });
 }
 
 outcome<heal_function> slow_disk(const blow& given) {
@@ -88,19 +109,14 @@ outcome<heal_function> slow_disk(const blow& given) {
     return base::failure{delay.fault()};
   if (delay.value().count() <= 0 || delay.value() > most)
     return refuse(refusal_code::bad_value, fmt::format("'delay' of disk_slow is 1 to {} ms", most.count()));
-  base::slow_disk(delay.value());
-  return heal_function{[] {
-    base::slow_disk(milliseconds{0});
-    return healed();
-  }};
+  static overlapping_faults<milliseconds> under_way;
+  return under_way.add(delay.value(),
+                       [](std::optional<milliseconds> longest) { base::slow_disk(longest.value_or(milliseconds{0})); });
 }
 
 outcome<heal_function> lose_names(const blow&) {
-  net::lose_names(true);
-  return heal_function{[] {
-    net::lose_names(false);
-    return healed();
-  }};
+  static overlapping_faults<bool> under_way;
+  return under_way.add(true, [](std::optional<bool> are_lost) { net::lose_names(are_lost.has_value()); });
 }
 
 /// The target lists nodes, with commas between.

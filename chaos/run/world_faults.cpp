@@ -284,18 +284,22 @@ world_faults::blow world_faults::fill_disks(const fault_order& order) {
   blow done;
   for (auto* each : nodes_at(order.target)) {
     const auto lasts = std::make_shared<bool>(true);
+    const auto empty_disk = std::make_shared<std::function<void()>>([] {});
     each->place_in_cluster().disk_permille = [&time, span, began = time.now()] {
       return static_cast<std::uint32_t>(std::min<std::int64_t>(100 + 900 * (time.now() - began) / span, 1000));
     };
-    time.agenda().at(time.now() + span, [each, lasts] {
-      if (*lasts)
-        each->fail_writes(ENOSPC);
+    time.agenda().at(time.now() + span, [this, each, lasts, empty_disk] {
+      if (!*lasts)
+        return;
+      each->fail_writes(ENOSPC);
+      *empty_disk = shared_heal("disk " + each->name(), [each] { each->fail_writes(0); });
     });
-    done.add_heal([lasts] { *lasts = false; });
-    done.add(each->name(), shared_heal("disk " + each->name(), [each] {
-               each->place_in_cluster().disk_permille = {};
-               each->fail_writes(0);
-             }));
+    done.add_heal([lasts, empty_disk] {
+      *lasts = false;
+      (*empty_disk)();
+    });
+    done.add(each->name(),
+             shared_heal(order.type + each->name(), [each] { each->place_in_cluster().disk_permille = {}; }));
   }
   return done;
 }

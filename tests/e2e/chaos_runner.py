@@ -7,6 +7,7 @@ Python's standard library only.
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import tempfile
@@ -207,6 +208,43 @@ def a_push_ends_with_its_runner(binaries, market):
         expect("drain_timeout: 41s" in text(), "the operator's key went with it")
 
 
+def a_push_ends_with_its_node(binaries, market):
+    """Also after more changes than the history keeps, and while the node is asked."""
+    with tempfile.TemporaryDirectory() as state:
+        def set_key(one, *words):
+            subprocess.run([binaries / "cafctl", "--addr", one.socket, "config", "set", *words],
+                           capture_output=True, check=True)
+        with node(binaries, market.port, "--state", state) as one:
+            set_key(one, "restart.intensity=0", "-m", "chaos run 0123456789ab")
+            for seconds in range(11, 66):
+                set_key(one, f"drain_timeout={seconds}s")
+            one.process.kill()
+            one.process.wait()
+            one.process = subprocess.Popen(one.process.args, env={**os.environ, "CHAOS_SECRET": "sim-secret"})
+            wait_for("the node is back", lambda: subprocess.run(
+                [binaries / "cafctl", "--addr", one.socket, "config", "status"], capture_output=True).returncode == 0)
+            wait_for("the node takes the push back",
+                     lambda: "intensity: 0" not in one.ask("GET", "/api/v1/config/version")[1]["text"])
+            expect("drain_timeout: 65s" in one.ask("GET", "/api/v1/config/version")[1]["text"], "it took more back")
+
+
+def a_short_fault_leaves_a_long_one(binaries, market):
+    with node(binaries, market.port, "--allow-chaos") as one:
+        def inject(kind, **params):
+            status, said = one.ask("POST", "/api/v1/chaos/faults", {"run": "r", "type": kind, "params": params})
+            expect(status == 200, said)
+            return f"/api/v1/chaos/faults?id={said['id']}"
+
+        def can_write():
+            limits = pathlib.Path(f"/proc/{one.process.pid}/limits").read_text()
+            return not re.search(r"Max file size +0 ", limits)
+        first, second = inject("disk_full"), inject("disk_full")
+        one.ask("DELETE", first)
+        expect(not can_write(), "the first has healed the second")
+        one.ask("DELETE", second)
+        expect(can_write(), "the disk stays full")
+
+
 def right_link(binaries, market):
     """Of two connections that look alike the one that is meant is cut, and what it had is placed again and goes."""
     cut = HEAD + """workload: {{rate: 10/s, mix: {{place: 1}}}}
@@ -256,5 +294,5 @@ steps:
 
 if __name__ == "__main__":
     check("chaos_runner", (bad_scripts, killed_runner, asked_to_end, others_node, nothing_stays, right_link,
-                           a_push_ends_with_its_runner, a_role_that_nobody_has_is_waited_for,
-                           launched_pool_needs_no_first_node))
+                           a_push_ends_with_its_runner, a_push_ends_with_its_node, a_short_fault_leaves_a_long_one,
+                           a_role_that_nobody_has_is_waited_for, launched_pool_needs_no_first_node))
