@@ -4,6 +4,7 @@
 #include "conf/field.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/text_edit.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -69,14 +70,22 @@ std::size_t commented_secret_at(std::string_view line) {
   for (const auto name : secret_key_names)
     if (const auto at = line.find(fmt::format("{}: ", name), comment); at != std::string_view::npos)
       first = std::min(first, at + name.size() + 2);
+    else if (line.contains(fmt::format("{}: ", name)) && line.find("://", comment) != std::string_view::npos)
+      first = std::min(first, line.find('#', comment) + 1); // as in "# was https://..."
   return first;
 }
 
 std::string hide_in_comments(std::string_view text) {
   std::string shown;
+  auto key_column = std::string_view::npos; // of a secret that is commented out, and may go on in deeper lines
   while (!text.empty()) {
     const auto line = text.substr(0, text.find('\n'));
-    const auto secret_at = commented_secret_at(line);
+    const bool is_comment = base::trim_blanks(line).starts_with('#');
+    const auto column = line.find_first_not_of("# \r");
+    const bool goes_on = is_comment && column > key_column;
+    const auto secret_at = goes_on ? column : commented_secret_at(line);
+    if (!goes_on)
+      key_column = is_comment && secret_at != std::string_view::npos ? column : std::string_view::npos;
     shown.append(line.substr(0, secret_at)).append(secret_at == std::string_view::npos ? "" : "<hidden>");
     shown.append(text.substr(line.size(), 1));
     text.remove_prefix(std::min(text.size(), line.size() + 1));

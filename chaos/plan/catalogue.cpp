@@ -1,6 +1,7 @@
 #include "chaos/plan/catalogue.hpp"
 
 #include "conf/scalar.hpp"
+#include "conf/secret_values.hpp"
 
 #include <fmt/format.h>
 
@@ -258,8 +259,10 @@ std::string to_text(const fault_order& order) {
   auto text = order.type;
   if (!order.target.empty())
     text += " " + order.target;
-  for (const auto& [name, value] : order.params)
-    text += fmt::format(" {}={}", name, value);
+  for (const auto& [name, value] : order.params) {
+    const auto key = value.substr(0, value.find('='));
+    text += fmt::format(" {}={}", name, conf::is_secret_key(conf::normalize_name(key)) ? key + "=<hidden>" : value);
+  }
   if (order.lasts.count() != 0)
     text += fmt::format(" for {} ms", order.lasts.count());
   return text;

@@ -56,6 +56,9 @@ SCENARIO("comments and references are shown, and a secret that was commented out
   CHECK_FALSE(tells_secret(shown));
   CHECK(shown.ends_with(" # stays\n"));
   CHECK_FALSE(tells_secret(hide_secrets("alerts: {command: 'hush")));
+  const auto folded = hide_secrets(node_text_with(
+      "alerts:\n  # command: >-\n  #   curl hush\n  # Stays.\n  webhook: /hook # was https://h.test/hush"));
+  CHECK((!tells_secret(folded) && folded.contains("# Stays.")));
 }
 
 SCENARIO("a placeholder gets its own secret, and is refused where no stored text has that") {
