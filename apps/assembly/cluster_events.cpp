@@ -41,7 +41,7 @@ void cluster_events::on_member(const cluster::member_row& row, std::optional<clu
                    {observe::kv("member", row.about.node), observe::kv("to", word_of(row.state))});
   if (failovers_)
     failovers_->tell([&](control::failover_book& book) {
-      book.see_node(row.about.node, row.about.life.id, row.state, happened.cause, happened.at);
+      book.see_node(row.about.node, row.about.life.id, row.state, happened.at);
     });
   publish_(std::move(happened));
 }

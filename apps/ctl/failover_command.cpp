@@ -13,6 +13,8 @@ namespace {
 std::string progress_text(std::string_view state, std::int64_t took_us) {
   if (state == "no_master")
     return "seen from this node, which knows no master";
+  if (state == "running")
+    return fmt::format("still running; its finished steps took {}", micro_text(took_us));
   return fmt::format("{} after {}", state, micro_text(took_us));
 }
 

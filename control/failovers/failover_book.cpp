@@ -65,7 +65,7 @@ failover_book::sighting& failover_book::open(const std::string& node, const std:
 }
 
 void failover_book::see_node(const std::string& node, std::uint64_t life_id, cluster::member_state state,
-                             const std::string& why, base::moment now) {
+                             base::moment now) {
   const auto before = nodes_[node];
   const bool is_heard = cluster::is_heard(state);
   const bool has_left = state == cluster::member_state::left;
@@ -74,16 +74,25 @@ void failover_book::see_node(const std::string& node, std::uint64_t life_id, clu
     // A node that has started again and is lost again has failed twice.
     if (seen != nullptr && seen->record.life_id != before.life_id && !master_.empty())
       seen->active_at = now.steady - joined_within;
-    seen = &open(node, why, now);
+    seen = &open(node, {}, now);
     seen->record.is_node_lost = seen->is_away = true;
-    seen->record.why = is_heard ? "its process has started again" : why;
+    seen->record.why = "its process has started again";
   }
   nodes_[node] = {life_id, is_heard};
   if (seen == nullptr || !seen->is_away)
     return;
+  if (state == cluster::member_state::suspect)
+    seen->record.why = "its heartbeats stopped while its link was open";
+  else if (state == cluster::member_state::unreachable && life_id == seen->record.life_id)
+    seen->record.why = own_node_ + " could not reach it";
+  else if (state == cluster::member_state::down)
+    seen->record.why = "no node could reach it: its process or its host was gone, or cut off";
   seen->has_ended = life_id != seen->record.life_id || state == cluster::member_state::down;
   seen->is_away = !is_heard && !has_left;
   seen->active_at = now.steady;
+  // A stall that has come to nothing must not pass for the start of the next loss.
+  if (!seen->is_away && !seen->has_ended && !seen->is_owed && seen->record.lanes.empty() && !master_.empty())
+    sightings_.remove_if([seen](const sighting& other) { return &other == seen; });
 }
 
 void failover_book::see_master(const std::string& master, const consensus::election* won, base::moment now) {
@@ -153,11 +162,19 @@ std::vector<std::string> failover_book::restoring() const {
   return sightings_ | std::views::transform(&sighting::restoring) | std::views::join | std::ranges::to<std::vector>();
 }
 
-void failover_book::see_restored(std::string_view connection, base::time_point now) {
+void failover_book::see_swept(std::string_view connection, base::time_point now) {
+  if (const auto [seen, lane] = open_lane_of(connection); lane != nullptr)
+    add_step(*lane, "trade, and search for unlogged orders", now - seen->start);
+}
+
+void failover_book::see_restored(std::string_view connection, std::uint64_t adopted, base::time_point now) {
   const auto [seen, lane] = open_lane_of(connection);
   if (lane == nullptr || std::erase(seen->restoring, connection) == 0)
     return;
-  add_step(*lane, fmt::format("restore {} order{}", lane->orders, lane->orders == 1 ? "" : "s"), now - seen->start);
+  add_step(*lane,
+           fmt::format("{} {} order{}", adopted == lane->orders ? "adopt" : "restore", lane->orders,
+                       lane->orders == 1 ? "" : "s"),
+           now - seen->start);
   lane->is_done = true;
 }
 

@@ -26,14 +26,16 @@ public:
 
   explicit failover_book(std::string own_node) : own_node_{std::move(own_node)} {}
 
-  void see_node(const std::string& node, std::uint64_t life_id, cluster::member_state state, const std::string& why,
-                base::moment now);
+  void see_node(const std::string& node, std::uint64_t life_id, cluster::member_state state, base::moment now);
   /// An empty `master` is none. `won` is null unless this node has just taken over.
   void see_master(const std::string& master, const consensus::election* won, base::moment now);
   void see_pool_event(const observe::event& event);
   /// The connections that are live again, and whose orders are not known to be back.
   [[nodiscard]] std::vector<std::string> restoring() const;
-  void see_restored(std::string_view connection, base::time_point now);
+  /// The connection has searched the exchange for what a lost home has sent ahead of the log.
+  void see_swept(std::string_view connection, base::time_point now);
+  /// `adopted` of its orders have rested all the time.
+  void see_restored(std::string_view connection, std::uint64_t adopted, base::time_point now);
   /// What the log has now, oldest first.
   void read(std::vector<failover> logged);
 

@@ -6,6 +6,8 @@
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 
+#include <set>
+
 namespace cafnode::control {
 
 /// What another thread hands to the recorder.
@@ -22,13 +24,13 @@ namespace cafnode::control {
 namespace {
 
 /// Whether the exchange has confirmed every order that the connection had when it changed hands.
-bool has_orders_back(const pool::pool_picture& picture, const std::string& connection) {
-  const auto* row = pool::row_of(picture.tables().connections, connection);
-  return row == nullptr || std::ranges::none_of(row->inherited, [&](const pool::attempt_name& inherited) {
-           const auto* order = pool::row_of(picture.state.ledger(connection)->book().live(), inherited.intent);
-           return order != nullptr && order->is_wanted &&
-                  (orders::wants_again(*order) || orders::is_in_doubt(*order) || !order->latest().is_known());
-         });
+bool has_orders_back(const pool::pool_picture& picture, const std::string& connection,
+                     const pool::connection_row& row) {
+  return std::ranges::none_of(row.inherited, [&](const pool::attempt_name& inherited) {
+    const auto* order = pool::row_of(picture.state.ledger(connection)->book().live(), inherited.intent);
+    return order != nullptr && order->is_wanted &&
+           (orders::wants_again(*order) || orders::is_in_doubt(*order) || !order->latest().is_known());
+  });
 }
 
 /// Accepts: failover_work.
@@ -67,8 +69,7 @@ private:
       watch();
     const auto restoring = board.use([](const failover_book& book) { return book.restoring(); });
     for (const auto& connection : restoring)
-      if (inputs_.pools->read([&](const pool::pool_picture& picture) { return has_orders_back(picture, connection); }))
-        board.use([&](failover_book& book) { book.see_restored(connection, at); });
+      follow(connection, at);
     const auto wanted = board.use([at](failover_book& book) { return book.decide(at); });
     if (wanted && at >= write_due_)
       write(encode_failovers(*wanted));
@@ -76,6 +77,23 @@ private:
       timer_ = after(restore_timed_every, [this] { step(); });
     else if (wanted || !is_watching() || board.use([at](const failover_book& book) { return book.is_busy(at); }))
       timer_ = after(step_every, [this] { step(); });
+  }
+
+  void follow(const std::string& connection, base::time_point at) {
+    const auto [is_swept, is_back, adopted] = inputs_.pools->read([&connection](const pool::pool_picture& picture) {
+      const auto* row = pool::row_of(picture.tables().connections, connection);
+      return row == nullptr ? std::tuple{true, true, 0UZ}
+                            : std::tuple{row->said.is_swept, has_orders_back(picture, connection, *row),
+                                         picture.state.adopted_orders(connection)};
+    });
+    if (!is_swept) {
+      sweeping_.insert(connection);
+      return;
+    }
+    if (sweeping_.erase(connection) != 0)
+      inputs_.board->use([&](failover_book& book) { book.see_swept(connection, at); });
+    if (is_back)
+      inputs_.board->use([&](failover_book& book) { book.see_restored(connection, adopted, at); });
   }
 
   [[nodiscard]] bool is_watching() const { return watch_due_ == base::time_point::max(); }
@@ -117,6 +135,7 @@ private:
   failover_inputs inputs_;
   consensus::log_index resume_ = 0;
   consensus::log_index revision_ = 0; // of the record, as the book has it
+  std::set<std::string> sweeping_;    // connections
   bool is_scanning_ = true;
   base::time_point watch_due_{};
   base::time_point write_due_{};

@@ -69,6 +69,7 @@ def a_lost_master_is_recorded_once(nodes):
     began = time.monotonic()
     nodes.kill(lost)
     wait_for("its connection has moved", lambda: any(len(each["lanes"]) > 1 for each in nodes.failovers(survivor)))
+    wait_for("it is known to be gone", lambda: "no node could" in nodes.failovers(survivor)[0]["why"])
     (record,) = nodes.finished(survivor, 1)
     expect(record["what"] == f"{lost} was lost" and record["took_us"] < (time.monotonic() - began + 1) * 1e6, record)
     steps = {step["name"]: step["to_us"] - step["from_us"] for lane in record["lanes"] for step in lane["steps"]}

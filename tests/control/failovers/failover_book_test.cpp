@@ -29,13 +29,13 @@ struct three_books {
   void start(const std::string& node, const names& heard = {"a", "b", "c"}) {
     auto& book = books.insert_or_assign(node, failover_book{node}).first->second;
     for (const auto& other : heard)
-      book.see_node(other, 1, member_state::up, {}, now);
+      book.see_node(other, 1, member_state::up, now);
     book.read(log);
   }
 
   void see(const names& witnesses, const std::string& node, member_state state, std::uint64_t life_id = 1) {
     for (const auto& witness : witnesses)
-      books.at(witness).see_node(node, life_id, state, "nobody reaches it", now);
+      books.at(witness).see_node(node, life_id, state, now);
   }
 
   void elect(const std::string& master, const names& witnesses, bool is_takeover = true) {
@@ -92,10 +92,11 @@ TEST_CASE_FIXTURE(three_books, "a lost master is recorded once, with each step, 
   pass(100ms);
   CHECK_FALSE(log.at(0).is_over);
   for (auto& book : books | std::views::values)
-    book.see_restored("q-1", now.steady);
+    book.see_restored("q-1", 0, now.steady);
   pass(1min);
   REQUIRE(failed_nodes() == names{"a"});
   CHECK(log[0].is_over);
+  CHECK(log[0].why.starts_with("no node could reach it"));
   CHECK(steps_of(log[0].lanes.at(0)) ==
         names{"miss the master 40", "win the vote 60", "commit a first entry 80", "begin to act 90"});
   CHECK(steps_of(log[0].lanes.at(1)) ==
@@ -137,6 +138,17 @@ TEST_CASE_FIXTURE(three_books, "a short silence and a clean stop are no failover
   see({"a", "b"}, "c", member_state::up, 3);
   pass(1min);
   CHECK(failed_nodes() == names{"c"});
+}
+
+TEST_CASE_FIXTURE(three_books, "a stall before a loss is no part of it") {
+  see({"a", "b"}, "c", member_state::suspect);
+  pass(700ms);
+  see({"a", "b"}, "c", member_state::up);
+  pass(2s);
+  const auto lost_at = base::to_unix_ms(now.wall);
+  see({"a", "b"}, "c", member_state::down);
+  pass(1min);
+  CHECK(log.at(0).at_ms == lost_at);
 }
 
 TEST_CASE_FIXTURE(three_books, "the survivor of three writes what no master has seen") {
