@@ -57,7 +57,10 @@ task<void> quote(client& node, const instrument_rules& rules, const settings& wa
   } else if (resting.size() > 1) { // as after a place that had no outcome
     say_if_failed(co_await node.cancel(resting.back().id));
   } else if (resting.front().price != price) {
-    say_if_failed(co_await node.edit(resting.front().id, price));
+    const auto edited = co_await node.edit(resting.front().id, price);
+    say_if_failed(edited);
+    if (!edited && edited.fault().reason == "order_in_doubt") // or it would rest at its old price until that is over
+      say_if_failed(co_await node.cancel(resting.front().id));
   }
 }
 

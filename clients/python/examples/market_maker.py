@@ -10,7 +10,7 @@ import signal
 import sys
 from decimal import Decimal
 
-from cafnode import Client, Error, Fill, Instrument, KeyLost, Side, Stale, Ticker
+from cafnode import Client, Error, Fill, Instrument, KeyLost, Refused, Side, Stale, Ticker
 
 
 def positive(text: str) -> Decimal:
@@ -41,7 +41,12 @@ async def quote(client: Client, instrument: Instrument, side: Side, mark: Decima
     elif len(orders) > 1:  # as after a place that had no outcome
         await client.cancel(orders[-1].id)
     elif orders[0].price != price:
-        await client.edit(orders[0].id, price=price)
+        try:
+            await client.edit(orders[0].id, price=price)
+        except Refused as why:
+            if why.reason != "order_in_doubt":
+                raise
+            await client.cancel(orders[0].id)  # or it would rest at its old price until the doubt is over
 
 
 async def protect(client: Client, instrument: Instrument, mark: Decimal) -> None:
