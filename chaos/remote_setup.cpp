@@ -132,18 +132,24 @@ set_up<found_cluster> find_cluster(const cluster_line& line, const std::string& 
 }
 
 void find_local_simulator(const found_cluster& cluster, const script& made, run_options& options) {
-  if (!options.exchange.empty() || !cluster.entry.where.starts_with('/') || !needs_simulator(made) ||
-      made.stage.venue != conf::venue::deribit)
+  if (!options.exchange.empty() || !cluster.entry.where.starts_with('/') || !needs_simulator(made))
     return;
   std::ifstream note{cluster.entry.where + ".exchange"};
   std::string address;
+  std::string token_file;
+  std::string venue;
   std::getline(note, address);
+  std::getline(note, token_file);
+  if (!std::getline(note, venue))
+    venue = conf::word_of(conf::venue::deribit);
+  if (venue != conf::word_of(made.stage.venue))
+    return;
   // The file names a token, which must not leave this machine.
   if (const auto where = ctl::parse_address(address);
       !where || (where->host != "localhost" && !conf::is_loopback_address(where->host)))
     return;
   options.exchange = address;
-  std::getline(note, options.cluster.exchange_token_file);
+  options.cluster.exchange_token_file = token_file;
 }
 
 std::optional<setup_failure> keep_to_venue(found_cluster& cluster, const script& made, const cluster_line& line) {

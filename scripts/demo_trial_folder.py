@@ -166,7 +166,8 @@ class TrialFolder:
             members = [*(each for each in self.members() if each.name != member.name), member]
             replace_text(self.run / "members.json", json.dumps([each._asdict() for each in members]))
             demo_paths.exchange_file(member.socket).write_text(
-                f"127.0.0.1:{self.simulator_ports()[1]}\n{self.simulator_token}\n", encoding="utf-8")
+                f"127.0.0.1:{self.simulator_ports()[1]}\n{self.simulator_token}\n"
+                + (self.run / "venue").read_text(encoding="utf-8"), encoding="utf-8")
             lock = os.open(self.run / f"{member.name}.lock", os.O_RDONLY | os.O_CREAT, 0o600)
             fcntl.flock(lock, fcntl.LOCK_EX)
             return member, others, lock

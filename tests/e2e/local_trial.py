@@ -279,6 +279,10 @@ def each_venue_has_a_trial(binaries, _):
             trial.run([binaries / "caf-node", "maker"], PATH=os.environ["PATH"]).says("a copy has started")
             wait_for(f"the maker quotes at {venue}", lambda: trial.cafctl("order", "ls").count(" open") >= 2)
             wait_for("prices arrive", lambda: re.search(r"prices +\S+ +live", trial.cafctl("conn", "ls")))
+            script = trial.folder / "orders.yaml"
+            script.write_text("{apiVersion: caf-node/v1, kind: Chaos, name: orders, workload: {rate: 2/s}, "
+                              "steps: [{wait: 2s}]}")
+            trial.run([binaries / "caf-chaos", "run", script, "--venue", venue, "--addr"]).says("Passed")
 
 
 def pushed_settings_go_on_to_hosts(binaries, _):

@@ -73,7 +73,7 @@ void carry_values(const document_node& before, const document_node& after, docum
       continue;
     if (is_named_list(key, *value)) {
       carry_entries(old, *value, conf::ensure_member(into, key, node_kind::list), prefix + key, carried);
-    } else if (is_of_simulator(key)) {
+    } else if (is_of_simulator(key) || key.starts_with("nodes.")) { // the trial's nodes are not these hosts
       carried.left_out.push_back(prefix + key);
     } else {
       conf::put_value_at(into, key, *value);

@@ -140,8 +140,6 @@ TEST_CASE_FIXTURE(two_hosts, "a spare that keeps crashing halts no holder that w
   CHECK((rules.halts().empty() && holder() == "a"));
 }
 
-} // namespace cafnode::risk
-
 TEST_CASE_FIXTURE(two_hosts, "orders pass only when every node has read their holder's end") {
   const auto lease = line().lease;
   unaware_nodes = {"c"};
@@ -161,3 +159,5 @@ TEST_CASE_FIXTURE(two_hosts, "orders pass only when every node has read their ho
   }
   CHECK(holder() == "b");
 }
+
+} // namespace cafnode::risk
