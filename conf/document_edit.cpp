@@ -1,5 +1,7 @@
 #include "conf/document_edit.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <yaml-cpp/emitter.h>
 
 #include <algorithm>
@@ -141,7 +143,7 @@ std::string write_in_line(const document_node& value) {
   YAML::Emitter out;
   emit_node(out << YAML::Flow << YAML::BeginSeq, value);
   out << YAML::EndSeq;
-  return {out.c_str() + 1, out.size() - 2};
+  return std::string{base::trim_blanks({out.c_str() + 1, out.size() - 2})};
 }
 
 std::string write_document(const document_node& root) {

@@ -2,7 +2,6 @@
 
 #include "conf/document_edit.hpp"
 #include "conf/scalar.hpp"
-#include "conf/text_edit.hpp"
 
 #include <algorithm>
 #include <array>
@@ -31,18 +30,26 @@ void find_local_pools(conf::document_node& node, const std::string& path, std::v
 } // namespace
 
 std::string converted_config(std::string text) {
+  const auto text_size = text.size();
   const conf::source source{{}, text};
-  auto root = conf::tree_of(source);
-  if (!root)
+  conf::fault_sink faults{source};
+  auto root = conf::parse_document(source, faults);
+  if (!root || faults.has_any_error())
     return text;
   std::vector<conf::document_node*> values;
   find_local_pools(*root, {}, values);
-  if (values.empty())
-    return text;
-  const auto before = *root;
-  for (auto* value : values)
-    value->text = successor;
-  return conf::edited_text(source, before, *root);
+  // Each word is replaced where it stands, so that the comments stay. An escape or a block scalar hides that place.
+  bool is_in_place = true;
+  for (auto at = values.rbegin(); at != values.rend(); ++at) {
+    auto& value = **at;
+    const auto written = source.from(value.at);
+    const std::size_t quote = value.quoted ? 1 : 0;
+    is_in_place = is_in_place && written.size() > quote && written.substr(quote).starts_with(value.text);
+    if (is_in_place)
+      text.replace(text_size - written.size() + quote, value.text.size(), successor);
+    value.text = successor;
+  }
+  return is_in_place ? text : conf::write_document(*root);
 }
 
 std::string earlier_print_of(std::string_view printed) {

@@ -181,6 +181,8 @@ def a_position_stays_with_its_account_when_the_name_goes_to_another(binaries, ve
         rig.start_all()
         rig.place("long", None, 3)
         wait_for_rows(rig, orders=3)
+        rig.place("later")  # An order leaves only when the journal has all before it, and so the fill.
+        rig.cancel("later")
         secret = {"from": "env", "name": "CONFORMANCE_OTHER_SECRET"}
         login = {**rig.exchange["auth"], "client_id": "sim-key-1", "client_secret": secret}
         rig.exchange["connections"] = [{"name": "orders", "account": "other", "auth": login}, {"name": "old"}]

@@ -52,7 +52,7 @@ async def no_row_expires_by_default(binaries):
 
 async def no_way_to_a_shorter_retention_deletes_unforced(binaries):
     with trading_nodes(binaries, is_alone=True, **keeping(3)) as nodes:
-        nodes.ctl("config set history.keep_days=")
+        ends_with(nodes, TOKYO, "config set history.keep_days=", 0, "removes the key")
         await make_old_fill(nodes, 400)
         plan = nodes.ctl(f"config set {SHORT} --plan")
         expect(plan["deletion"]["rows"] == 1, f"the plan counts the rows: {plan}")

@@ -131,7 +131,9 @@ def expect_scraped(binaries, prometheus_file, node_files, *flags):
     web_address = f"127.0.0.1:{free_ports(1)[0]}"
     commands = [[binaries / "caf-node", "--config", file, "--state", file.with_name("state"), "--control-socket", "off",
                  *flags] for file in node_files]
-    commands.append(["prometheus", f"--config.file={prometheus_file}", f"--web.listen-address={web_address}"])
+    # Debian's default folder would have the series of earlier runs.
+    commands.append(["prometheus", f"--config.file={prometheus_file}", f"--web.listen-address={web_address}",
+                     "--storage.tsdb.path=data"])
     with tempfile.TemporaryDirectory() as data, contextlib.ExitStack() as running:
         for command in commands:
             process = running.enter_context(

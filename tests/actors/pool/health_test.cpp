@@ -80,7 +80,8 @@ SCENARIO("a live connection that can send no order degrades its pool, gets no or
   CHECK(rig.word() == "degraded");
   CHECK(rig.row("q-1").epoch == epoch);
   REQUIRE(rig.told(happened::degraded) == 1);
-  CHECK(rig.events.back().cause == "3 of 3 connections are live, but q-1 can send no order: banned");
+  CHECK(rig.events.back().cause ==
+        "3 of 3 connections are live, but q-1 can send no order: banned. See `cafctl pool show q`");
   const auto ranked = responders(rig.state.tables(), rig.seen, rig.spec, {}, "q-1");
   CHECK((ranked.size() == 2 && std::ranges::count(ranked, "q-1", &responder::connection) == 0));
   CHECK(rig.why_not_ready().empty());
