@@ -83,6 +83,8 @@ def a_lost_master_is_recorded_once(nodes):
 
 @with_pool
 def a_killed_agent_blames_its_own_node(nodes):
+    # The agent has to stay away for longer than the master's lease, or nothing fails over.
+    nodes.config("set", "supervisors.cluster.backoff={first: 1s, jitter_percent: 0}")
     master = nodes.master()
     witness = next(name for name in ALL if name != master)
     nodes.ask(master, "sup", "kill", "cluster/agent")
