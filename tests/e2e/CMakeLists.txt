@@ -110,15 +110,16 @@ if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
   set_tests_properties(page page_all page_supervision page_at_scale page_facts page_login
     PROPERTIES LABELS e2e TIMEOUT 600 RUN_SERIAL TRUE SKIP_RETURN_CODE 77
     ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin;CAFNODE_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
-  set_tests_properties(page_at_scale page_facts page_login PROPERTIES LABELS "e2e;full")
+  set_tests_properties(page_supervision page_at_scale page_facts page_login PROPERTIES LABELS "e2e;full")
   cafnode_extended(page_all)
   add_test(NAME dashboard_bench COMMAND caf-bench dashboard --changes 3 --rounds 5000)
   set_tests_properties(dashboard_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300)
 else()
   set(no_page "the page is not built: it needs Node.js, npm and CAFNODE_PAGE")
   cafnode_skipped(unit "${no_page}" page_units)
-  cafnode_skipped(e2e "${no_page}" page page_supervision egress_page)
-  cafnode_skipped("e2e;full" "${no_page}" page_all page_at_scale page_facts page_login dashboard_bench)
+  cafnode_skipped(e2e "${no_page}" page egress_page)
+  cafnode_skipped("e2e;full" "${no_page}" page_all page_supervision page_at_scale page_facts page_login
+    dashboard_bench)
 endif()
 
 add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)

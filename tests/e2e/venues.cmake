@@ -10,7 +10,7 @@ cafnode_extended(conformance_extended)
 add_test(NAME exits_need_only_a_login
          COMMAND ${conformance} --venue deribit bybit-linear okx-swap binance
                  --only exits_need_no_first_step a_cancel_needs_neither_the_hosts_clock_nor_a_request_for_the_time)
-set_tests_properties(exits_need_only_a_login PROPERTIES LABELS e2e TIMEOUT 200)
+set_tests_properties(exits_need_only_a_login PROPERTIES LABELS "e2e;full" TIMEOUT 200)
 foreach(row deribit bybit-linear bybit-inverse bybit-spot okx-swap okx-futures okx-spot binance)
   add_test(NAME conformance_${row} COMMAND ${conformance} --venue ${row})
   set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 1200)

@@ -11,7 +11,8 @@ import {join} from "node:path";
 import {eventually, launchBrowser, openTab, screenshot} from "./browser.mjs";
 import {BIN} from "./demo.mjs";
 
-const [NODES, CONNECTIONS, ORDERS, TRADING_CONNECTIONS] = [15, 5000, 20_000, 2];
+const [NODES, CONNECTIONS, ORDERS] = [15, 5000, 20_000];
+const POOLS = [1, 2, 3];
 const REGIONS = ["tokyo", "singapore", "frankfurt", "london", "us-east-1"];
 const SENDERS = 40;
 const CLICK_MS_MAX = 200;
@@ -79,18 +80,21 @@ function startNode(node, exchangePort, firstPort) {
         rate: {matching: {per_second: 10_000, burst: 10_000}, other: {credits: 10_000_000, per_second: 10_000_000}},
         limits: {frame_max: "16MiB"},
         connections: [
-          {name: "prices", account: "public", count: shareOf(CONNECTIONS - TRADING_CONNECTIONS, node)},
-          {
-            name: "orders",
-            count: TRADING_CONNECTIONS,
+          {name: "prices", account: "public", count: shareOf(CONNECTIONS - POOLS.length, node)},
+          // An account of Deribit has at most 10,000 open orders.
+          ...POOLS.map((number) => ({
+            name: `orders${number}`,
+            account: `account${number}`,
             pool: {lost_after: "30s", rebalance: false},
-            auth: {client_id: "sim-key", client_secret: {from: "file", path: join(folder, "secret")}},
-          },
+            auth: {
+              client_id: `sim-key-${number}`,
+              client_secret: {from: "file", path: join(folder, `${number}.secret`)},
+            },
+          })),
         ],
       },
     ],
   };
-  writeFileSync(join(folder, "secret"), "sim-secret", {mode: 0o600});
   writeFileSync(join(folder, `${node}.yaml`), JSON.stringify(config));
   start("caf-node", [
     "--config",
@@ -106,7 +110,7 @@ async function placeOrders(sender) {
   for (let number = sender; number < ORDERS; number += SENDERS) {
     const order = {
       id: `o-${number}`,
-      connection: "orders",
+      connection: `orders${POOLS[number % POOLS.length]}`,
       side: "buy",
       instrument: "BTC-PERPETUAL",
       amount: "10",
@@ -121,11 +125,14 @@ async function placeOrders(sender) {
 }
 
 async function startCluster() {
-  const settings = ["connections_per_ip_max=0", "credits=false", "step_ms=1000"].flatMap((each) => ["--set", each]);
+  const settings = ["connections_per_ip_max=0", `accounts=${POOLS.length}`, "credits=false", "step_ms=1000"].flatMap(
+    (each) => ["--set", each],
+  );
   const [banner] = await once(
     start("exchange-sim", ["--port", "0", "--control-port", "0", ...settings], "pipe").stdout,
     "data",
   );
+  for (const number of POOLS) writeFileSync(join(folder, `${number}.secret`), `sim-secret-${number}`, {mode: 0o600});
   const nodes = Array.from({length: NODES}, (_, node) => node);
   const firstPort = 18_000 + (process.pid % 100) * 20;
   nodes.forEach((node) => startNode(node, /:(\d+)/.exec(banner)[1], firstPort));
