@@ -8,7 +8,7 @@
 namespace cafnode::chaos {
 
 /// How long a node may take to know something while nothing is wrong and its connection is live. Computed from what the
-/// node is configured with, all in microseconds; docs/internals/checker.md shows the sums.
+/// node is configured with, all in microseconds.
 struct bounds {
   std::int64_t valid_for_us = 5'000'000;      // an order may still be on its way to the exchange for so long
   std::int64_t absence_margin_us = 2'000'000; // and queries may lag behind the book by this

@@ -41,8 +41,7 @@ struct pool_testimony {
   std::vector<trouble> troubles{};  // the faults of the run
 };
 
-/// Holds what users were told, and what each node shows, against the exchange's log. docs/internals/simulation.md has
-/// the rules. Pure.
+/// Holds what users were told, and what each node shows, against the exchange's log. Pure.
 [[nodiscard]] std::vector<violation> judge_pool(const exchange_story& exchange, const pool_testimony& told);
 
 /// How many things each group of these rules had to check.

@@ -22,7 +22,7 @@ struct proxy_findings {
 };
 
 /// Checks what the proxies and the exchange saw. A rule that finds nothing to check is reported as `egress_unchecked`.
-/// docs/internals/simulation.md has the rules. Pure.
+/// Pure.
 [[nodiscard]] proxy_findings check_proxies(const proxy_history& history, const address_share& share,
                                            const exchange_story& exchange);
 

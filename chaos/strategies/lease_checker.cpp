@@ -18,7 +18,6 @@ struct lease_end {
   bool has_lost_node = false;
 };
 
-/// As docs/internals/simulation.md states it.
 lease_end stated_end(const run_evidence& run, const known_lease& lease) {
   const auto& bounds = run.bounds;
   const auto latency_us = lease_tick_us + bounds.commit_us;

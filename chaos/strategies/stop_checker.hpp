@@ -47,7 +47,7 @@ inline constexpr auto stop_hazards =
     std::to_array<std::string_view>({"stop_fired", "stop_fired_in_fault", "stop_moved", "stop_cancelled", "stop_kept",
                                      "partner_ended", "loss_reached"});
 
-/// Holds the history to the exchange's audit log, by the rules in docs/internals/simulation.md. Pure.
+/// Holds the history to the exchange's audit log. Pure.
 [[nodiscard]] strategy_findings check_stops(std::string_view audit, const stop_history& history);
 
 } // namespace cafnode::chaos

@@ -46,7 +46,7 @@ struct cancel_window {
   std::int64_t bound_us = 0; // from "unwanted" to "gone", as they stated it
 };
 
-/// How long things may take in a run. docs/internals/simulation.md has the rules.
+/// How long things may take in a run.
 struct strategy_bounds {
   bool is_calm = false;         // no fault but planned moves or one loss: a cancel takes `cancel_us`
   bool has_only_cuts = false;   // no fault of nodes or the exchange but cuts between nodes, and credits are ample

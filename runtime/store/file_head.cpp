@@ -59,7 +59,7 @@ result<file_head> read_file_head(const file& from, file_kind kind, std::uint64_t
 fault damage(std::string_view path, std::string_view what) {
   return {std::string{path} + " is damaged: " + std::string{what},
           "move the folder away to begin without what it kept; an older copy can place filled orders again, so read "
-          "'Recovery' in docs/guides/upgrading.md before you restore one",
+          "'Recovery' in docs/guides/backup.md before you restore one",
           true, true};
 }
 

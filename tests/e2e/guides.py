@@ -77,10 +77,11 @@ ON_THE_DEMO = {
         instead={"python3 ": f"{CTRL_C_AFTER} 20 {sys.executable} >basis.log "},
         after={"basis_trade.py": ["grep 'usdt holds' basis.log", "grep 'swaps holds' basis.log"]}),
     "upgrading": Guide(
+        instead={"ssh {node} systemctl restart caf-node": signal_to("{node}", "KILL")}),  # the demo starts it again
+    "backup": Guide(
         before={"log recover": [signal_to("singapore-1", "STOP"), signal_to("frankfurt-1", "STOP"),
                                 "cafctl log recover 2>&1 | grep -e --accept-loss"]},
-        instead={"ssh {node} systemctl restart caf-node": signal_to("{node}", "KILL"),  # the demo starts it again
-                 "# exits with 2": "&& exit 1; test $? = 2 #",
+        instead={"# exits with 2": "&& exit 1; test $? = 2 #",
                  "sudo ": "", "-o caf-node -g caf-node": "", "/var/lib/caf-node": "restored",
                  "/etc/caf-node/node.yaml": "var/cluster/tokyo-1.yaml --cluster here"},
         after={"backup restore": ["test -d restored/log"],

@@ -9,7 +9,7 @@ BACKUP_TAKEN = Object(
 
 AREA = Area("Backups", (
     Route("POST /api/v1/backup", "operate", "post_backup",
-          "Takes a [backup](../guides/upgrading.md#backup-and-restore).", {200: BACKUP_TAKEN},
+          "Takes a [backup](../guides/backup.md#backup-and-restore).", {200: BACKUP_TAKEN},
           query=(IGNORED_TIMEOUT,
                  optional("history", BOOLEAN, "includes the history; the file then has format 2 instead of 1")),
           notes="A backup holds the secrets of strategy keys, so over TCP the route returns 403 `socket_only`. The "

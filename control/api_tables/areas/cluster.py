@@ -323,7 +323,7 @@ AREA = Area("Cluster", (
                 "page. The pools' entries are listed only if `prefix` begins with `queue/`."),
     Route("POST /api/v1/log/recover", "operate", "post_log_recover",
           "Continues the log from this node's copy, after the "
-          "[loss of most voters](../guides/upgrading.md#losing-a-majority-of-voters).", {200: LOG_RESULT},
+          "[loss of most voters](../guides/backup.md#losing-a-majority-of-voters).", {200: LOG_RESULT},
           query=(IGNORED_TIMEOUT,), body=LOG_RECOVERY_REQUEST,
           notes="A recovery gives up all live orders of pools. A dry run changes nothing, and says in `text` what "
                 "would be lost. The route also recovers a [log on etcd](../guides/etcd.md#when-it-fails)."),
