@@ -6,7 +6,6 @@
 #include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/noticed_copy.hpp"
 #include "actors/risk/order_check.hpp"
-#include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/observe/event_of.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
@@ -35,10 +34,6 @@ bool is_about_leases(const risk::command::any& what) {
          std::holds_alternative<risk::command::release_lease>(what);
 }
 
-std::string saved_note(std::string_view key) {
-  return std::string{"saved "}.append(key);
-}
-
 /// Empty: the command is about no saved value.
 std::string key_of_value(const risk::command::any& what) {
   const auto* saved = std::get_if<risk::command::save_value>(&what);
@@ -54,8 +49,7 @@ bool needs_storing(const risk::command::any& what, const risk::rule_book& rules)
 }
 
 /// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
-risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::string& unreadable) {
-  inputs.records->write_note("set aside " + risk::rules_note(inputs.is_clustered), unreadable);
+risk::rule_book halted_without_rules(const own_rules_inputs& inputs) {
   const std::string why = "the stored keys, limits and halts could not be read: set them again, then resume";
   own_rules_log.error("trading is halted, since " + why);
   risk::rule_book rules;
@@ -110,48 +104,27 @@ own_rules::own_rules(own_rules_inputs inputs)
                                : std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())} {
   if (inputs_.is_clustered)
     inputs_.risk->join_cluster();
-  const auto& records = inputs_.records;
-  stored_ = records ? records->note(risk::rules_note(inputs_.is_clustered)) : std::string{};
-  if (!stored_.empty()) {
-    auto read = risk::read_rules(stored_);
-    rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
-  }
-  if (!inputs_.is_clustered && records)
+  auto stored = notes_.read();
+  rules_ = stored ? std::move(*stored) : halted_without_rules(inputs_);
+  if (!inputs_.is_clustered && inputs_.records)
     open_positions();
   // The restart would turn the copy's leases into flattens. The first tick clears the note.
   if (auto halt = risk::halt_for_copy(*records_, base::to_unix_ms(inputs_.clock->now().wall))) {
     halt->rule.is_local = inputs_.is_clustered;
     rules_.apply(*halt, inputs_.node);
   }
-  if (!inputs_.is_clustered && stored_.empty() && orders::follows_lost_journal(*records_))
+  if (!inputs_.is_clustered && notes_.is_empty() && orders::follows_lost_journal(*records_))
     rules_.apply(risk::halt_for_past("this node has lost its earlier state, with its limits and halts", 1,
                                      base::to_unix_ms(inputs_.clock->now().wall)),
                  inputs_.node);
   if (!inputs_.is_clustered && rules_.version() != 0) {
     rules_.restart();
-    store(risk::written(rules_));
-    open_saved_values();
+    notes_.write(rules_);
   }
   inputs_.risk->publish(rules_);
   for (const auto& [scope, halt] : rules_.halts())
     if (halt.is_local)
       inputs_.risk->halt_here(scope, halt);
-}
-
-void own_rules::store(std::string bytes) {
-  if (bytes == stored_ || !inputs_.records)
-    return;
-  stored_ = bytes;
-  inputs_.records->write_note(risk::rules_note(inputs_.is_clustered), std::move(bytes));
-}
-
-void own_rules::open_saved_values() {
-  risk::rule_book::by_name<risk::saved_value> values;
-  for (const auto& [name, key] : rules_.keys())
-    if (const auto read = risk::read_command(records_->note(saved_note(name))))
-      if (const auto* save = std::get_if<risk::command::save_value>(&*read))
-        values.emplace(name, save->saved);
-  rules_ = rules_.with_saved(std::move(values));
 }
 
 void own_rules::open_positions() {
@@ -218,12 +191,9 @@ void own_rules::store_and_publish(const unstored& pending) {
     for (const auto& connection : pending.profits)
       profits_->store(connection);
   if (pending.has_rules)
-    store(rules_.saved().empty() ? risk::written(rules_) : risk::written(rules_.with_saved({})));
-  for (const auto& key : pending.values) {
-    const auto* saved = risk::entry_of(rules_.saved(), key);
-    records_->write_note(saved_note(key),
-                         saved != nullptr ? risk::written(risk::command::save_value{key, *saved}) : "");
-  }
+    notes_.write(rules_);
+  for (const auto& key : pending.values)
+    notes_.write_saved_value(rules_, key);
   if (const auto& stream = records_->stream(); stream && !stream->has_all_orders() && risk::has_read_only_key(rules_))
     stream->include_all_orders(records_->opened());
   inputs_.risk->publish(rules_);
@@ -250,9 +220,7 @@ void own_rules::change(const risk::command::any& what, const session::on_outcome
 
 void own_rules::follow() {
   const auto halts = inputs_.risk->rules()->only_halts();
-  if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
-    store(std::move(bytes));
-    stored_ = risk::written(halts);
+  if ((halts.version() != 0 || !notes_.is_empty()) && notes_.write(halts)) {
     cancel_forbidden_orders(inputs_);
     if (inputs_.records)
       static_cast<void>(inputs_.records->sync_notes());

@@ -7,6 +7,7 @@
 #include "actors/session/order_messages.hpp"
 #include "runtime/observe/event.hpp"
 #include "trading/own_cancel_relay.hpp"
+#include "trading/rule_notes.hpp"
 
 #include <functional>
 #include <memory>
@@ -70,10 +71,8 @@ private:
   void store_and_publish(const unstored& pending);
   [[nodiscard]] risk::trading_state state();
   void open_positions();
-  void open_saved_values();
   void pass_keys(base::time_point now);
   void store_halt_for_copy();
-  void store(std::string bytes);
 
   own_rules_inputs inputs_;
   std::shared_ptr<orders::order_records> records_; // those of the inputs, or empty ones
@@ -81,7 +80,7 @@ private:
   std::shared_ptr<profit_notes> profits_;          // null: see `profits_of`
   own_cancel_relay relay_;
   risk::key_planner keys_;
-  std::string stored_;
+  rule_notes notes_{records_, inputs_.is_clustered};
   base::time_point sweep_due_{};
 };
 

@@ -96,7 +96,14 @@ void ledger_archive::take_note(std::string name, std::string_view text) {
       break;
     whole += part.mapped();
   }
-  notes_.insert_or_assign(std::move(name), parts != 0 && found == parts ? std::move(whole) : std::string{text});
+  set_note(std::move(name), parts != 0 && found == parts ? std::move(whole) : std::string{text});
+}
+
+void ledger_archive::set_note(std::string name, std::string text) {
+  if (text.empty())
+    notes_.erase(name);
+  else
+    notes_.insert_or_assign(std::move(name), std::move(text));
 }
 
 std::string ledger_archive::last_fill(std::uint64_t number) {

@@ -72,6 +72,9 @@ public:
   /// By name; of each account a few.
   [[nodiscard]] std::map<std::string, std::string, std::less<>>& notes() noexcept { return notes_; }
 
+  /// An empty text removes the note, so that names which are no longer used do not pile up.
+  void set_note(std::string name, std::string text);
+
   /// Records and items that were whole, and could not be read or applied. The first of them are kept among the notes,
   /// under "set aside 1" and so on.
   [[nodiscard]] std::size_t set_aside() const noexcept { return set_aside_; }

@@ -222,7 +222,16 @@ void order_records::write_note(const std::string& name, std::string text) {
   on_trading_thread([&] {
     if (journal_)
       ledger_archive::write_note(name, text, [this](auto record) { latest_note_ = journal_->append(record); });
-    found_->notes().insert_or_assign(name, std::move(text));
+    found_->set_note(name, std::move(text));
+  });
+}
+
+std::map<std::string, std::string> order_records::notes_under(std::string_view prefix) const {
+  return on_trading_thread([&] {
+    const auto& notes = found_->notes();
+    const auto first = notes.lower_bound(prefix);
+    const auto is_under = [prefix](const auto& note) { return note.first.starts_with(prefix); };
+    return std::map<std::string, std::string>{first, std::find_if_not(first, notes.end(), is_under)};
   });
 }
 

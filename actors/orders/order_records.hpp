@@ -134,6 +134,10 @@ public:
   /// What was last written under this name, by whichever process; empty: nothing was.
   [[nodiscard]] std::string note(std::string_view name) const;
 
+  /// The notes whose names begin so, by name.
+  [[nodiscard]] std::map<std::string, std::string> notes_under(std::string_view prefix) const;
+
+  /// An empty text removes the note.
   void write_note(const std::string& name, std::string text);
 
   /// Has the notes synced that were written so far. Gives the record to wait for; 0: there is none, or it is in vain.

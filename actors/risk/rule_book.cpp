@@ -104,13 +104,14 @@ bool allows_more_loss(const std::optional<loss_limit>& next, const loss_limit& b
          (before.flatten_slippage && !next->flatten_slippage);
 }
 
-bool allows_more(const scope_limits& next, const scope_limits& before) {
-  const auto is_raised = [&](const auto& row) {
-    const auto was = before.of(row.first);
-    const auto is = next.of(row.first);
+bool allows_more(const scope_limits& before, const command::set_limits& what) {
+  const auto next = changed_by(before, what);
+  const auto is_raised = [&](const std::string& instrument) {
+    const auto was = before.of(instrument);
+    const auto is = next.of(instrument);
     const auto has_other_unit = [&](const measure& measure) {
       const auto unit_in = [&](const scope_limits& limits) {
-        const auto* unit = limits.units_of(row.first).at(measure.place);
+        const auto* unit = limits.units_of(instrument).at(measure.place);
         return unit != nullptr ? *unit : limit_unit{};
       };
       return was.*measure.number && unit_in(before) != unit_in(next);
@@ -120,8 +121,8 @@ bool allows_more(const scope_limits& next, const scope_limits& before) {
            });
   };
   return (before.rate != 0 && (next.rate == 0 || next.rate > before.rate)) ||
-         (before.loss && allows_more_loss(next.loss, *before.loss)) ||
-         std::ranges::any_of(before.instruments, is_raised) || std::ranges::any_of(next.instruments, is_raised);
+         (before.loss && allows_more_loss(next.loss, *before.loss)) || is_raised(what.instrument) ||
+         (what.instrument.empty() && std::ranges::any_of(before.instruments | std::views::keys, is_raised));
 }
 
 read_version read_version_of(const command::any& what) {
@@ -349,7 +350,7 @@ void rule_book::note_change(const std::string& scope, std::uint64_t version) {
 bool rule_book::is_widened_by(const command::any& what) const {
   if (const auto* limits = std::get_if<command::set_limits>(&what)) {
     const auto known = limits_.find(limits->scope);
-    return known != limits_.end() && allows_more(changed_by(known->second, *limits), known->second);
+    return known != limits_.end() && allows_more(known->second, *limits);
   }
   if (const auto* halt = std::get_if<command::halt>(&what)) {
     const auto known = halts_.find(halt->scope);
@@ -404,7 +405,7 @@ rule_result rule_book::editor::take(const command::bind_units& what) {
     const auto units = limits != book_.limits_.end() ? limits->second.units_of(what.instrument) : applied_units{};
     for (const auto& measure : measures)
       if (const auto* unit = units.at(measure.place); unit != nullptr && unit->currency.empty())
-        limits->second.instruments.at({}).*measure.unit = measure.is_value() ? what.value_unit : what.amount_unit;
+        limits->second.instruments[{}].*measure.unit = measure.is_value() ? what.value_unit : what.amount_unit;
   }
   return {};
 }
@@ -820,8 +821,9 @@ const strategy_lease* rule_book::find_lease(std::string_view key, std::string_vi
   return nullptr;
 }
 
-rule_book rule_book::with_saved(by_name<saved_value> values) const {
+rule_book rule_book::with_rows(by_name<scope_limits> limits, by_name<saved_value> values) const {
   auto made = *this;
+  made.limits_ = std::move(limits);
   made.saved_ = std::move(values);
   return made;
 }

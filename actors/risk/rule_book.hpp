@@ -3,6 +3,7 @@
 #include "actors/risk/limit_units.hpp"
 #include "actors/risk/position_book.hpp"
 #include "actors/risk/rule_command.hpp"
+#include "runtime/base/shared_map.hpp"
 
 #include <algorithm>
 #include <array>
@@ -70,7 +71,7 @@ inline constexpr std::array kinds{
 } // namespace happened
 
 struct scope_limits {
-  std::map<std::string, instrument_limits, std::less<>> instruments; // the empty name: any
+  base::shared_map<instrument_limits> instruments; // the empty name: any
   std::uint32_t rate = 0;
   std::optional<loss_limit> loss{};
   bool is_loss_reached = false;    // until the scope is resumed, or gets another loss limit
@@ -201,8 +202,8 @@ public:
   /// By key.
   [[nodiscard]] const by_name<saved_value>& saved() const noexcept { return saved_; }
 
-  /// The same rules with these values. A node's own journal has each in a note of its own.
-  [[nodiscard]] rule_book with_saved(by_name<saved_value> values) const;
+  /// The same rules with these limits and values. A node's own journal has a note for each row of those.
+  [[nodiscard]] rule_book with_rows(by_name<scope_limits> limits, by_name<saved_value> values) const;
 
   [[nodiscard]] const position_book& positions() const noexcept { return positions_; }
 

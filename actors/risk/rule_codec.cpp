@@ -63,6 +63,14 @@ std::string written(const rule_book& rules) {
   return orders::record_of(rules);
 }
 
+std::string written(const instrument_limits& limits) {
+  return orders::record_of(limits);
+}
+
+std::optional<instrument_limits> read_limits(std::string_view bytes) {
+  return read_as<instrument_limits>(bytes);
+}
+
 std::optional<command::any> read_command(std::string_view bytes) {
   return read_as<command::any>(bytes);
 }

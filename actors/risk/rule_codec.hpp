@@ -16,9 +16,11 @@ namespace cafnode::risk {
 // How rules are written to a log or a disk. The bytes hold the secrets of keys.
 [[nodiscard]] std::string written(const command::any& what);
 [[nodiscard]] std::string written(const rule_book& rules);
+[[nodiscard]] std::string written(const instrument_limits& limits);
 
 // None: it cannot be read.
 [[nodiscard]] std::optional<command::any> read_command(std::string_view bytes);
 [[nodiscard]] std::optional<rule_book> read_rules(std::string_view bytes);
+[[nodiscard]] std::optional<instrument_limits> read_limits(std::string_view bytes);
 
 } // namespace cafnode::risk

@@ -1,5 +1,6 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "actors/risk/rule_codec.hpp"
 #include "actors/session/board.hpp"
 #include "trading/own_rules.hpp"
 
@@ -23,6 +24,39 @@ SCENARIO("a node whose stored rules cannot be read starts halted") {
   const own_rules rules{inputs};
   CHECK(inputs.risk->rules()->halts().at("all").keeps_orders);
   CHECK(inputs.records->note("set aside risk rules") == "?");
+}
+
+SCENARIO("each row of limits has a note of its own, also if the journal had all in one") {
+  const auto records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
+  risk::rule_book rules;
+  const auto limit = [&rules](const std::string& scope, const std::string& instrument, std::int64_t position) {
+    risk::command::set_limits wanted{.scope = scope, .instrument = instrument, .clears = position == 0};
+    if (position != 0)
+      wanted.limits.position = base::numeric::whole(position);
+    REQUIRE(rules.apply(wanted, "a").refusal.empty());
+  };
+  const auto is_stored = [&] {
+    return risk::written(rule_notes{records, false}.read().value()) == risk::written(rules);
+  };
+  for (int option = 0; option < 300; ++option)
+    limit("pool:chain", "BTC-" + std::to_string(option), option + 1);
+  limit("pool:other", "", 7);
+  records->write_note("risk rules", risk::written(rules));
+  rule_notes notes{records, false};
+  rules = notes.read().value();
+  notes.write(rules);
+  CHECK(records->notes_under("limit ").size() == 301);
+  CHECK(records->note("risk rules").size() < 200);
+  CHECK(is_stored());
+  limit("pool:chain", "BTC-5", 99);
+  limit("pool:chain", "BTC-6", 0);
+  limit("pool:other", "", 0);
+  notes.write(rules);
+  CHECK(records->notes_under("limit ").size() == 299);
+  CHECK(is_stored());
+  records->write_note("limit pool:chain BTC-5", "?");
+  CHECK(!rule_notes{records, false}.read());
+  CHECK(records->note("set aside limit pool:chain BTC-5") == "?");
 }
 
 SCENARIO("a single node keeps every position of a chain that expires at once, to notify its strategies") {
