@@ -10,6 +10,8 @@
 #include "actors/session/witness_book.hpp"
 #include "runtime/base/mirror_map.hpp"
 
+#include <span>
+
 namespace cafnode::trading {
 
 namespace {
@@ -154,8 +156,13 @@ public:
     base::change_stamp of_positions{};
   };
 
+  void put_aside(std::span<risk::pool_holdings> pools) {
+    for (auto& pool : pools)
+      std::swap(set_aside[pool.name], pool);
+  }
+
   void begin(std::int64_t started_ms) {
-    std::ranges::move(held.pools, std::back_inserter(set_aside));
+    put_aside(held.pools);
     held = {.rules = std::move(held.rules), .started_ms = started_ms};
   }
 
@@ -163,14 +170,14 @@ public:
   risk::pool_holdings& add_pool(risk::pool_holdings pool, const orders::position_table& positions,
                                 const risk::profit_book& profits) {
     auto& from = sources[pool.name];
-    if (const auto old = std::ranges::find(set_aside, pool.name, &risk::pool_holdings::name); old != set_aside.end()) {
+    if (const auto found = set_aside.extract(pool.name)) {
+      auto* old = &found.mapped();
       from.has_changed = from.has_changed || old->account != pool.account;
       pool.sizes = std::move(old->sizes);
       pool.profits = std::move(old->profits);
       pool.listed = std::move(old->listed);
       pool.ended = std::move(old->ended);
       pool.outside = std::move(old->outside);
-      set_aside.erase(old);
     }
     if (std::exchange(from.of_positions, positions.stamp()) != positions.stamp())
       from.has_changed = mirror_sizes(from.sizes, positions, pool.name) || from.has_changed;
@@ -182,14 +189,14 @@ public:
 
   /// True: some pools have not been added again.
   bool drop_other_pools() {
-    for (const auto& pool : set_aside)
-      sources.erase(pool.name);
+    for (const auto& [name, pool] : set_aside)
+      sources.erase(name);
     return !std::exchange(set_aside, {}).empty();
   }
 
   risk::holdings held{.rules = nullptr};
-  std::vector<risk::pool_holdings> set_aside; // of the last reading, and not in `held`
-  std::map<std::string, source> sources;      // by pool
+  pool::by_name<risk::pool_holdings> set_aside; // of the last reading, and not in `held`
+  std::map<std::string, source> sources;        // by pool
 };
 
 holdings_reader::holdings_reader(const account_inputs& inputs)
@@ -251,7 +258,7 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
   const auto gone =
       std::stable_partition(held.pools.begin(), held.pools.end(),
                             [&forgotten](const risk::pool_holdings& pool) { return !forgotten.contains(pool.name); });
-  std::move(gone, held.pools.end(), std::back_inserter(kept->set_aside));
+  kept->put_aside({gone, held.pools.end()});
   held.pools.erase(gone, held.pools.end());
   return {kept, &held};
 }

@@ -97,9 +97,7 @@ owner owner_of(const venues::fill_report& trade, const ledger& book, std::int64_
     return book.labels().read(trade.label) ? owner::will_be_ledger : owner::others;
   if (book.labels().read_legacy(trade.label) && trade.order_id != one->latest().report.order_id)
     return owner::others;
-  const bool is_known = std::any_of(one->fills.begin(), one->fills.end(), [&trade](const fill& each) {
-    return each.trade_id == trade.trade_id && each.order_id == trade.order_id;
-  });
+  const bool is_known = place_of_fill(*one, trade.trade_id, trade.order_id).second;
   return is_known ? owner::ledger : owner::will_be_ledger;
 }
 
@@ -207,7 +205,7 @@ void account_positions::join(const kept_ledger& ledger) {
   ledgers_.push_back(&ledger);
   connections_of_.reset();
   const bool is_new = members_.insert(ledger.name()).second;
-  separate_other_accounts(*records_, ledger.connection(), {members_.begin(), members_.end()});
+  separate_other_accounts(*records_, ledger.connection(), members_);
   if (!is_new)
     return;
   position_sizes its;
@@ -238,16 +236,17 @@ own_positions account_positions::own(detail wanted) const {
   };
   for (const auto* each : ledgers_)
     add_ledger(*each);
-  const auto opened = records_->opened();
-  for (const auto& member : members_) { // of connections that are not configured any more
-    const auto is_it = [&member](const auto& each) { return each->name() == member; };
-    if (std::any_of(ledgers_.begin(), ledgers_.end(), is_it))
-      continue;
-    if (const auto left = std::find_if(opened.begin(), opened.end(), is_it); left != opened.end())
-      add_ledger(**left);
-    else if (const auto* sums = records_->sums_of(member))
+  if (ledgers_.size() == members_.size())
+    return sum;
+  std::set<std::string_view> left{members_.begin(), members_.end()}; // of connections that are not configured any more
+  for (const auto* each : ledgers_)
+    left.erase(each->name());
+  for (const auto& opened : records_->opened())
+    if (left.erase(opened->name()) != 0)
+      add_ledger(*opened);
+  for (const auto member : left)
+    if (const auto* sums = records_->sums_of(member))
       add(sum.sizes, *sums);
-  }
   return sum;
 }
 

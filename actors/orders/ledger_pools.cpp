@@ -28,7 +28,7 @@ std::string pool_of_ledger(const order_records& records, std::string_view ledger
 }
 
 void separate_other_accounts(order_records& records, std::string_view connection,
-                             const std::set<std::string>& ledgers) {
+                             const std::set<std::string, std::less<>>& ledgers) {
   if (records.positions().has_pools())
     return;
   bool has_changed = false;

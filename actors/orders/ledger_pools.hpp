@@ -13,6 +13,7 @@ namespace cafnode::orders {
 [[nodiscard]] std::string pool_of_ledger(const order_records& records, std::string_view ledger);
 
 /// `ledgers` are those of the account on which `connection` trades now.
-void separate_other_accounts(order_records& records, std::string_view connection, const std::set<std::string>& ledgers);
+void separate_other_accounts(order_records& records, std::string_view connection,
+                             const std::set<std::string, std::less<>>& ledgers);
 
 } // namespace cafnode::orders
