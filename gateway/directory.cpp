@@ -273,14 +273,21 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
   });
 }
 
-std::vector<orders::fill> directory::fills_of(const orders::order_view& order) const {
+orders::fill_totals directory::totals_of(const orders::order_view& order,
+                                         const std::vector<orders::shared_event>& early) const {
   const auto ledger = ledger_of(order.connection);
-  if (!ledger)
-    return {};
-  return ledger->read([&order](const orders::ledger& book) {
-    const auto one = book.peek(book.number_of(book.labels().first_label(order.order_id)));
-    return one ? one->fills : std::vector<orders::fill>{};
-  });
+  const auto known =
+      ledger ? ledger->book().peek(ledger->book().number_of(ledger->book().labels().first_label(order.order_id)))
+             : nullptr;
+  auto totals = known ? known->totals : orders::fill_totals{};
+  if (known)
+    for (auto last = known->fills.rbegin(); last != known->fills.rend() && totals.amount > order.filled; ++last)
+      totals.subtract(last->price, last->amount);
+  for (const auto& event : early)
+    if (const auto& fill = event->fill->what;
+        totals.amount < order.filled && !(known && orders::place_of_fill(*known, fill.trade_id, fill.order_id).second))
+      totals.add(fill.price, fill.amount);
+  return totals;
 }
 
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {

@@ -16,6 +16,7 @@ namespace cafnode::orders {
 class instrument_book;
 class instrument_table;
 class kept_ledger;
+struct order_event;
 } // namespace cafnode::orders
 
 namespace cafnode::pool {
@@ -102,8 +103,10 @@ public:
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.
   [[nodiscard]] bool is_unlisted(const risk::strategy_key& key, const std::string& instrument);
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
-  /// The order's fills that its ledger has now, by their trade IDs.
-  [[nodiscard]] std::vector<orders::fill> fills_of(const orders::order_view& order) const;
+  /// Of the fills that this view of the order counts. The ledger may be ahead of the view, or lack the `early` fills.
+  [[nodiscard]] orders::fill_totals
+  totals_of(const orders::order_view& order,
+            const std::vector<std::shared_ptr<const orders::order_event>>& early) const;
   /// The key's orders among the latest that are over, the newest first. All orders, if `key` is empty.
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
   /// The protective stops that an operator has placed for this key in the pools where a halt holds it.

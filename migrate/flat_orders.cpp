@@ -227,6 +227,7 @@ void old_fields(Archive& all, orders::intent& of) {
   if (all.has_tail())
     all(of.origin);
   of.asked.purpose = purpose_of(of.id);
+  of.totals = orders::totals_of(of.fills);
   if (of.attempts.empty())
     all.refuse();
 }

@@ -9,14 +9,14 @@ cafnode_module(orders
     stop_rules.hpp exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
     loss_windows.hpp early_stream.hpp marker.hpp
     position_table.hpp trading_thread.hpp ledger_pools.hpp fill_sums.hpp ended_stops.hpp label_index.hpp
-    spared_ids.hpp checked_time.hpp transfers.hpp assumed_rules.hpp
+    spared_ids.hpp checked_time.hpp transfers.hpp assumed_rules.hpp fill_totals.hpp
   SOURCES
     command.cpp ended_shelf.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
     instrument_table.cpp kept_ledger.cpp ledger_archive.cpp name_distance.cpp number_rules.cpp
     open_records.cpp order_names.cpp reading.cpp assumed_rules.cpp
     answer_worth.cpp closed_order_scans.cpp leg_book.cpp refused_questions.cpp restore_rules.cpp
     order_view.cpp rollback_check.cpp loss_windows.cpp early_stream.cpp trading_thread.cpp ledger_pools.cpp
-    exposure_book.cpp transfers.cpp
+    exposure_book.cpp transfers.cpp fill_totals.cpp
   POINTS
     ledger_written.cpp stop_rules.cpp exchange_clock.cpp fill_sums.cpp order_stream.cpp
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp

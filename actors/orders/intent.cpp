@@ -1,11 +1,11 @@
 #include "actors/orders/intent.hpp"
 
 #include "actors/orders/label.hpp"
-#include "actors/orders/number_rules.hpp"
 #include "actors/orders/stop_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace cafnode::orders {
 
@@ -39,12 +39,22 @@ const attempt& intent::latest() const noexcept {
   return found == attempts.rend() ? attempts.back() : *found;
 }
 
-std::optional<base::numeric> average_price_of(const orders::intent& whole) {
-  std::vector<priced_amount> all;
-  all.reserve(whole.fills.size());
-  for (const auto& each : whole.fills)
-    all.push_back({each.price, each.amount});
-  return average_price(all);
+fill_totals totals_of(const std::vector<fill>& fills) {
+  fill_totals totals;
+  for (const auto& traded : fills)
+    totals.add(traded.price, traded.amount, traded.at_ms);
+  return totals;
+}
+
+/// Trades are numbered, so a new fill usually belongs at the end.
+std::pair<std::vector<fill>::const_iterator, bool> place_of_fill(const intent& order, std::string_view trade_id,
+                                                                 std::string_view order_id) {
+  const auto key_of = [](const fill& known) {
+    return std::tuple{known.trade_id.size(), std::string_view{known.trade_id}, std::string_view{known.order_id}};
+  };
+  const std::tuple wanted{trade_id.size(), trade_id, order_id};
+  const auto place = std::ranges::lower_bound(order.fills, wanted, {}, key_of);
+  return {place, place != order.fills.end() && key_of(*place) == wanted};
 }
 
 numeric open_amount(const intent& one) {

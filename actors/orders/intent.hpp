@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/fill_totals.hpp"
 #include "actors/venues/order.hpp"
 #include "runtime/base/numeric.hpp"
 
@@ -171,7 +172,7 @@ struct intent {
   bool is_wanted = true; // false: it was cancelled by its user, whatever the exchange says yet
   numeric filled;
   std::vector<attempt> attempts; // oldest first; never empty
-  std::vector<fill> fills;       // as they became known
+  std::vector<fill> fills;       // by trade; see `place_of_fill`
   std::string note;              // why it is not placed again, or what somebody should look at; empty: nothing
   order_origin origin{};
   numeric trigger_price{}; // of a stop, as it is wanted now
@@ -179,6 +180,7 @@ struct intent {
   std::string partner{};   // the id of the order that ends when this one is filled, and the reverse
   bool is_resized = false; // its user has asked for another amount since it has a partner
   numeric edited_amount{}; // of a protective stop, by its latest edit; zero: it had none
+  fill_totals totals{};    // of `fills`; not stored
 
   /// Of a stop that has not fired; else none.
   [[nodiscard]] std::optional<venues::trigger> trigger() const noexcept {
@@ -223,8 +225,11 @@ inline constexpr char key_sign = '@';
   return is_keyed_id(id) ? id.substr(id.rfind(key_sign) + 1) : std::string_view{};
 }
 
-/// Of the fills that are known, weighted by their amounts and rounded to the nearest unit; none: there are none.
-[[nodiscard]] std::optional<numeric> average_price_of(const intent& whole);
+[[nodiscard]] fill_totals totals_of(const std::vector<fill>& fills);
+
+/// Where the order has that fill, or where it belongs; and whether it is there.
+[[nodiscard]] std::pair<std::vector<fill>::const_iterator, bool>
+place_of_fill(const intent& order, std::string_view trade_id, std::string_view order_id);
 
 /// How much of it can still trade, counting a pending edit that raises its amount.
 [[nodiscard]] numeric open_amount(const intent& one);

@@ -94,14 +94,6 @@ attempt found_as(const venues::order_report& report, std::uint32_t number, const
   return found;
 }
 
-/// By trade and order, the youngest last: trades are numbered.
-bool stands_before(const fill& one, const fill& other) noexcept {
-  const auto key = [](const fill& each) {
-    return std::tuple{each.trade_id.size(), std::string_view{each.trade_id}, std::string_view{each.order_id}};
-  };
-  return key(one) < key(other);
-}
-
 } // namespace
 
 // -- where it is kept -------------------------------------------------------------------------------------------------
@@ -319,10 +311,11 @@ void ledger::count_for_requests(const intent& order, numeric amount) {
 std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const venues::fill_report& what) {
   fill made{what.trade_id, what.order_id,     which.number, what.price, what.amount,
             what.fee,      what.fee_currency, what.at_ms,   what.maker, what.is_fee_in_base};
-  const auto at = std::lower_bound(one.fills.begin(), one.fills.end(), made, stands_before);
-  if (at != one.fills.end() && !stands_before(made, *at) && !CAFNODE_MUTANT(fill_counted_again))
+  const auto [at, is_known] = place_of_fill(one, made.trade_id, made.order_id);
+  if (is_known && !CAFNODE_MUTANT(fill_counted_again))
     return std::nullopt;
   one.fills.insert(at, made);
+  one.totals.add(made.price, made.amount, made.at_ms);
   if (!which.is_known()) // what has traded was there
     which.report.order_id = what.order_id;
   if (is_denied(which)) { // and what is left of it may be

@@ -13,13 +13,10 @@ namespace cafnode::orders {
 namespace {
 
 bool do_fills_add_up(const intent& order) {
-  numeric filled;
   numeric traded;
-  for (const auto& fill : order.fills)
-    filled += fill.amount;
   for (const auto& attempt : order.attempts)
     traded += attempt.traded;
-  return filled == order.filled && traded == order.filled;
+  return order.totals == totals_of(order.fills) && order.totals.amount == order.filled && traded == order.filled;
 }
 
 /// Adds a finding for each row of `book` whose open amounts are others in `other`.

@@ -86,23 +86,4 @@ numeric in_units(numeric amount, numeric unit_size) noexcept {
   return unit_size.is_zero() ? amount : product(amount, unit_size, base::rounding::away_from_zero);
 }
 
-std::optional<numeric> average_price(std::span<const priced_amount> fills) noexcept {
-  if (fills.empty())
-    return std::nullopt;
-  // Counted from the lowest price, so that fills at one price have exactly that average.
-  const auto lowest = std::ranges::min(fills, {}, &priced_amount::price).price;
-  numeric surplus;
-  numeric amount;
-  bool is_fine = false;
-  for (const auto& each : fills) {
-    surplus += product(each.price - lowest, each.amount, base::rounding::nearest);
-    amount += each.amount;
-    is_fine = is_fine || !each.price.ends_within(base::decimal::places);
-  }
-  if (amount <= numeric{})
-    return std::nullopt;
-  const auto average = lowest + quotient(surplus, amount, base::rounding::toward_zero);
-  return is_fine ? average : average.rounded(base::decimal::places);
-}
-
 } // namespace cafnode::orders

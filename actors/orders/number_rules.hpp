@@ -26,12 +26,4 @@ namespace cafnode::orders {
 /// The largest amount of an order. Over 17,000 such orders add up within the range of a number.
 inline constexpr auto order_amount_max = base::numeric::whole(10'000'000'000'000'000);
 
-struct priced_amount {
-  base::numeric price;
-  base::numeric amount;
-};
-
-/// Weighted by the amounts. It has eight places where no price has more, and otherwise 18. None: nothing has traded.
-[[nodiscard]] std::optional<base::numeric> average_price(std::span<const priced_amount> fills) noexcept;
-
 } // namespace cafnode::orders

@@ -33,6 +33,8 @@ bool is_edit_proven(const intent& one) {
   const auto& latest = one.latest();
   if (!latest.edit || latest.edit->amount.is_zero() || latest.report.amount.is_zero())
     return false;
+  if (one.totals.latest_ms < latest.report.updated_ms) // no fill is new enough to prove anything
+    return latest.traded > latest.report.amount;
   const auto is_beyond = [&](const fill& each, base::numeric limit) {
     return one.asked.side == venues::side::buy ? each.price > limit : each.price < limit;
   };
@@ -91,7 +93,7 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   // An inverse contract's average is not the weighted one, so the exchange's figure stands where it covers all fills.
   const bool has_average =
       latest.report.filled == one.filled && latest.traded == one.filled && !latest.report.average_price.is_zero();
-  view.average_price = has_average ? latest.report.average_price : average_price_of(one).value_or(numeric{});
+  view.average_price = has_average ? latest.report.average_price : one.totals.average_price().value_or(numeric{});
   view.status = status_of(one);
   view.is_in_doubt =
       !view.is_over() && (is_in_doubt(one) || wants_again(one) || (one.attempts.size() > 1 && !latest.is_known()));
@@ -103,8 +105,7 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
     view.updated_ms = std::max(view.updated_ms, each.report.updated_ms);
     view.is_edited = view.is_edited || each.report.replaced;
   }
-  for (const auto& each : one.fills)
-    view.updated_ms = std::max(view.updated_ms, each.at_ms);
+  view.updated_ms = std::max(view.updated_ms, one.totals.latest_ms);
   if (view.created_ms == 0) // the exchange has not spoken of it
     view.created_ms = one.placed_ms;
   if (view.updated_ms == 0)

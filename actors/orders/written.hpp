@@ -105,6 +105,7 @@ void fields(Archive& all, intent& of) {
   if constexpr (Archive::is_reading) {
     if (of.attempts.empty())
       all.refuse();
+    of.totals = totals_of(of.fills);
     // A record without that field cannot tell an edit from the exchange's cut, and closing less is the safe side.
     if (of.edited_amount < numeric{})
       of.edited_amount = of.asked.is_protective && of.amount != of.asked.amount ? of.amount : numeric{};

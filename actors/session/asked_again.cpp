@@ -40,7 +40,7 @@ void tell_whole_history(venues::order_report& order, const orders::intent& whole
   const auto& latest = whole.latest();
   // The exchange's own figure stands while one attempt has all the fills.
   if (whole.filled != latest.traded || order.average_price.is_zero())
-    order.average_price = orders::average_price_of(whole).value_or(order.average_price);
+    order.average_price = whole.totals.average_price().value_or(order.average_price);
   for (const auto& each : whole.attempts)
     if (each.report.created_ms != 0 && (order.created_ms == 0 || each.report.created_ms < order.created_ms))
       order.created_ms = each.report.created_ms;

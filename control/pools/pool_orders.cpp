@@ -39,6 +39,8 @@ void add_part(orders::intent& whole, const orders::intent& part) {
   whole.amount = whole.amount + part.amount;
   whole.filled = whole.filled + part.filled;
   whole.fills.insert(whole.fills.end(), part.fills.begin(), part.fills.end());
+  for (const auto& fill : part.fills)
+    whole.totals.add(fill.price, fill.amount, fill.at_ms);
 }
 
 /// None: that pool has no such order, or remembers none of its parts.

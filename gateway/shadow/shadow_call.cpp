@@ -1,6 +1,5 @@
 #include "gateway/shadow/shadow_call.hpp"
 
-#include "actors/orders/number_rules.hpp"
 #include "actors/venues/deribit/rules.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -64,28 +63,12 @@ numeric deribit_average(const gateway_context& context, const orders::order_view
   const auto& instrument = order.terms.instrument;
   if (order.filled.is_zero() || kind_of_name(instrument) != "future" || deribit::is_linear(instrument))
     return order.average_price;
-  auto fills = context.names.fills_of(order);
   std::vector<orders::shared_event> early;
   context.early.add_fills(order.order_id, early);
-  for (const auto& each : early)
-    if (std::ranges::count(fills, each->fill->what.trade_id, &orders::fill::trade_id) == 0)
-      fills.push_back(each->fill->what);
-  std::vector<orders::priced_amount> counted;
-  numeric dollars;
-  numeric coins;
-  for (const auto& each : fills) {
-    if (dollars >= order.filled) // the ledger may be ahead of an event
-      break;
-    counted.push_back({each.price, each.amount});
-    dollars += each.amount;
-    coins += quotient(each.amount, each.price, base::rounding::nearest);
-  }
+  const auto totals = context.names.totals_of(order, early);
   // Any other figure than the node's own mean is the exchange's.
-  const bool has_one_price =
-      std::ranges::all_of(counted, [&](const auto& each) { return each.price == order.average_price; });
-  if (has_one_price || dollars != order.filled || orders::average_price(counted) != order.average_price)
-    return order.average_price;
-  return quotient(dollars, coins, base::rounding::nearest).rounded(base::decimal::places);
+  const bool is_own_mean = totals.amount == order.filled && totals.average_price() == order.average_price;
+  return is_own_mean ? totals.harmonic_price().value_or(order.average_price) : order.average_price;
 }
 
 bool shadow_call::is_faulty(bool changes_orders) const {

@@ -1,6 +1,6 @@
 #include "trading/pools/part_answers.hpp"
 
-#include "actors/orders/number_rules.hpp"
+#include "actors/orders/fill_totals.hpp"
 #include "actors/pool/state/pool_tables.hpp"
 
 #include <fmt/format.h>
@@ -11,18 +11,18 @@ namespace {
 
 /// The first reason and code of the parts, their average price, and the time of the oldest.
 void add_details(session::order_outcome& sum, const std::vector<order_outcome>& parts) {
-  std::vector<orders::priced_amount> priced; // the parts whose prices are known
+  orders::fill_totals priced; // the parts whose prices are known
   for (const auto& what : parts) {
     if (sum.reason == session::refusal_reason::none && what.is_answered())
       sum.reason = what.reason;
     sum.sent = std::max(sum.sent, what.sent);
     sum.code = sum.code == 0 ? what.code : sum.code;
     if (!what.order.average_price.is_zero())
-      priced.push_back({what.order.average_price, what.order.filled});
+      priced.add(what.order.average_price, what.order.filled);
     if (what.order.created_ms != 0 && (sum.order.created_ms == 0 || what.order.created_ms < sum.order.created_ms))
       sum.order.created_ms = what.order.created_ms;
   }
-  sum.order.average_price = orders::average_price(priced).value_or(base::numeric{});
+  sum.order.average_price = priced.average_price().value_or(base::numeric{});
 }
 
 } // namespace

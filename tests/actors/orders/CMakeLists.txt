@@ -1,5 +1,6 @@
 cafnode_test(orders_tests
   SOURCES
+    fill_totals_test.cpp
     caretaker_test.cpp command_test.cpp ended_shelf_test.cpp exchange_clock_test.cpp instrument_book_test.cpp
     spared_ids_test.cpp
     instrument_reading_test.cpp instrument_samples.cpp instrument_table_test.cpp label_test.cpp ledger_doubts_test.cpp

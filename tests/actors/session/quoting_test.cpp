@@ -340,6 +340,7 @@ SCENARIO("average price and time of creation are those of the whole order") {
   whole.attempts[1].traded = units(20);
   whole.filled = units(30);
   whole.fills = {{"t1", "o1", 1, units(60'000), units(10), {}, {}}, {"t2", "o2", 2, units(57'000), units(20), {}, {}}};
+  whole.totals = orders::totals_of(whole.fills);
   auto told = whole.attempts[1].report;
   told.average_price = units(57'000);
   session::speak_of_whole(told, whole);
