@@ -36,7 +36,7 @@ std::string unwanted_text(received<api::order_detail> order) {
 
 std::string order_text(received<api::order_detail> order, const look& how) {
   const bool waits = is_given(order.waiting());
-  const std::string note = text_of(order.note()), state = order_state(order);
+  const std::string note = text_of(order.note()), state = text_of(order.state_text());
   std::string out = fmt::format("{}  {} {} {}  {}\n", tinted(name_of(order), tint::bold, how), order.side(),
                                 order.instrument(), terms_of(order), tinted(state, state_tint(state), how));
   const auto line = [&](std::string_view title, const std::string& text, tint with = tint::none) {

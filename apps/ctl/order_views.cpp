@@ -151,22 +151,6 @@ std::string removed_text(const std::string& connection) {
                       "exchange, or give the node its connection back";
 }
 
-std::string order_state(received<api::order> order) {
-  const std::string waits_for = text_of(order.waits_for()), refusal = text_of(order.refusal());
-  if (order.deserted().get() && (!is_order_over(order) || waits_for != "-"))
-    return "unknown, deserted";
-  if (order.in_doubt().get())
-    return "in doubt";
-  if (waits_for == "answer")
-    return "sent";
-  if (waits_for == "place_again")
-    return "lost, to be placed again";
-  const std::string state = text_of(order.state());
-  if (state == "cancelled" && refusal != "-")
-    return "lost, the rest refused: " + refusal;
-  return state + (waits_for == "cancel" ? ", being cancelled" : "");
-}
-
 std::string moment_text(std::int64_t unix_ms) {
   constexpr std::int64_t latest_ms = 253'402'300'799'999; // the year 9999
   if (unix_ms <= 0 || unix_ms > latest_ms)
@@ -194,7 +178,7 @@ std::string orders_text(received<api::order_page> orders, const look& how) {
       const bool in_doubt = each.in_doubt().get();
       if (is_certain == (is_old || in_doubt))
         continue;
-      const auto state = order_state(each) + (is_old && !in_doubt ? " when last known" : "");
+      const auto state = text_of(each.state_text()) + (is_old && !in_doubt ? " when last known" : "");
       rows.add(order_cells(each, name_of(each), each.connection(),
                            {state + (each.protective().get() ? ", protective" : ""), tint_of(state)}));
     }

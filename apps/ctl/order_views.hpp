@@ -15,9 +15,6 @@ namespace cafnode::ctl {
 /// What to do about the orders of a connection that was taken out of the configuration.
 [[nodiscard]] std::string removed_text(const std::string& connection);
 
-/// What an order is, in a word or two: what is under way says more than what the exchange last said.
-[[nodiscard]] std::string order_state(received<api::order> order);
-
 /// What came of an order request.
 [[nodiscard]] std::string order_outcome_text(received<api::order_outcome> outcome, const look& how,
                                              bool is_protective = false);

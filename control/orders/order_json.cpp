@@ -99,6 +99,27 @@ std::optional<std::string_view> waits_for(const intent& one) noexcept {
   return std::nullopt;
 }
 
+namespace {
+
+/// What is under way says more than what the exchange has last said.
+std::string state_text(const intent& order, venues::order_state state, bool is_deserted) {
+  const auto awaited = waits_for(order);
+  if (is_deserted && (!orders::is_over(state) || awaited))
+    return "unknown, deserted";
+  if (awaited == "evidence")
+    return "in doubt";
+  if (awaited == "answer")
+    return "sent";
+  if (awaited == "place_again")
+    return "lost, to be placed again";
+  if (state == venues::order_state::cancelled && state != order.latest().report.state &&
+      !order.latest().refusal.empty())
+    return "lost, the rest refused: " + order.latest().refusal;
+  return std::string{word_in(states, state)} + (awaited == "cancel" ? ", being cancelled" : "");
+}
+
+} // namespace
+
 std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome,
                                std::string_view warning) {
   const bool has_reason = outcome.outcome != session::outcome::done && outcome.reason != session::refusal_reason::none;
@@ -160,7 +181,7 @@ api::order describe_order(std::string_view connection, const intent& one, bool i
   if (one.attempts.size() > 1 || one.filled != latest.traded) // placed again, or distributed
     session::tell_whole_history(seen, one);
   else if (seen.average_price.is_zero())
-    seen.average_price = orders::average_price_of(one).value_or(seen.average_price);
+    seen.average_price = one.totals.average_price().value_or(seen.average_price);
   seen.trigger = one.asked.trigger; // also once it has fired
   if (seen.trigger)
     seen.trigger->price = one.trigger_price;
@@ -178,6 +199,7 @@ api::order describe_order(std::string_view connection, const intent& one, bool i
           .trigger = std::move(report.trigger),
           .trigger_by = std::move(report.trigger_by),
           .state = std::move(report.state),
+          .state_text = state_text(one, seen.state, is_deserted),
           .price = std::move(report.price),
           .amount = std::move(report.amount),
           .filled = std::move(report.filled),

@@ -242,11 +242,11 @@ const orderSteps = {
     const faults = [];
     for (const type of ["drop_acks", "mute"]) faults.push(await simulator("/faults", {type, target: "sim-key-1"}));
     assert.throws(() => cafctl(`order place --id doubted quotes-2 buy 10 ${BTC} --price 100`, FIRST, "2s"));
-    await rows("Orders", "")
-      .first()
-      .filter({hasText: /doubted.*in doubt/})
-      .getByRole("link")
-      .click();
+    const doubted = rows("Orders", /doubted.*in doubt/);
+    await doubted.waitFor();
+    // The silence may have put the older order in doubt too. Only then may it stand above.
+    assert.match(await rows("Orders", "").first().innerText(), /in doubt/);
+    await doubted.getByRole("link").click();
     await sees("It waits for the exchange to say whether it has this order", page.locator(".panel"));
     for (const {id} of faults) await simulator(`/faults/${id}`, undefined, "DELETE");
     await desk.isWell();

@@ -86,6 +86,7 @@ ORDER = Object(
     Field("number", INTEGER, "the order's number within its connection"),
     LABEL, ORDER_ID, *TERMS,
     Field("state", ORDER_STATE, "the last known state; see also `in_doubt` and `lost`"),
+    Field("state_text", TEXT, "for people: the state, or what is under way with the order"),
     Field("price", DECIMAL, "the price that is wanted now"),
     Field("amount", DECIMAL, "the total that is wanted now, including fills"),
     Field("filled", DECIMAL, "over all attempts"),

@@ -10,33 +10,15 @@ using namespace cafnode::ctl;
 SCENARIO("orders are a table, by what their users call them, with those in doubt first") {
   const value orders = json_of(
       R"({"orders":[{"id":"","label":"a.1","order_id":"7","connection":"a","instrument":"I","side":"buy",)"
-      R"("type":"limit","amount":"10","price":"50000","filled":"0","state":"open","in_doubt":false},)"
+      R"("type":"limit","amount":"10","price":"50000","filled":"0","state":"open","state_text":"open","in_doubt":false},)"
       R"({"id":"hedge-7","label":"b.1","order_id":"","connection":"b","instrument":"I","side":"buy","type":"limit",)"
-      R"("amount":"10","price":"50000","filled":"0","state":"unknown","in_doubt":true}],)"
+      R"("amount":"10","price":"50000","filled":"0","state":"unknown","state_text":"in doubt","in_doubt":true}],)"
       R"("connections":[{"name":"b","phase":"closed","in_phase_ms":4000},{"name":"b","phase":"closed"}]})");
   CHECK(orders_text(orders, {}) ==
         "ORDER    LABEL  EXCHANGE'S ID  CONNECTION  INSTRUMENT  SIDE  TYPE   AMOUNT  PRICE  FILLED  STATE\n"
         "hedge-7  b.1    -              b           I           buy   limit      10  50000       0  in doubt\n"
         "a.1      a.1    7              a           I           buy   limit      10  50000       0  open\n"
         "b is closed for 4s: its orders are shown as they were last known\n");
-}
-
-SCENARIO("the state of an order says what is under way with it") {
-  const auto state = [](const std::string& members) {
-    const auto text = orders_text(json_of(R"({"orders":[{"state":"open",)" + members + "}]}"), {});
-    return text.substr(text.rfind("  ") + 2);
-  };
-  CHECK(state(R"("waits_for":"answer")") == "sent\n");
-  CHECK(state(R"("waits_for":"place_again")") == "lost, to be placed again\n");
-  CHECK(state(R"("waits_for":"cancel")") == "open, being cancelled\n");
-  CHECK(state(R"("waits_for":null)") == "open\n");
-  CHECK(state(R"("deserted":true,"in_doubt":true)") == "unknown, deserted\n");
-}
-
-SCENARIO("of an order that a loss took in part, the rest of which was refused, both are said") {
-  const auto text =
-      orders_text(json_of(R"({"orders":[{"state":"cancelled","filled":"4","refusal":"not_enough_funds"}]})"), {});
-  CHECK(text.ends_with("4  lost, the rest refused: not_enough_funds\n"));
 }
 
 SCENARIO("what to do about the orders of a connection that was removed stands below them") {
@@ -47,9 +29,11 @@ SCENARIO("what to do about the orders of a connection that was removed stands be
 
 SCENARIO("what was open when its connection went down is not said to be open now, and stands first") {
   const auto text = orders_text(
-      json_of(R"({"orders":[{"label":"a.1","connection":"a","state":"open"},{"label":"b.1","connection":"b",)"
-              R"("state":"filled"},{"label":"b.2","connection":"b","state":"open"}],)"
-              R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
+      json_of(
+          R"({"orders":[{"label":"a.1","connection":"a","state":"open","state_text":"open"},{"label":"b.1","connection":"b",)"
+          R"("state":"filled","state_text":"filled"},)"
+          R"({"label":"b.2","connection":"b","state":"open","state_text":"open"}],)"
+          R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
       {});
   CHECK(text.find("open when last known\n") < text.find("a.1"));
   CHECK(text.find("filled\n") != std::string::npos);
@@ -58,7 +42,7 @@ SCENARIO("what was open when its connection went down is not said to be open now
 SCENARIO("the story of an order is told by time, and what it waits for at the end") {
   const value order = json_of(
       R"({"id":"hedge-7","connection":"a","side":"buy","instrument":"I","type":"limit","amount":"10","price":"100",)"
-      R"("filled":"4","remainder":"6","state":"unknown","in_doubt":true,"after_loss":"restore","wanted":true,)"
+      R"("filled":"4","remainder":"6","state":"unknown","state_text":"in doubt","in_doubt":true,"after_loss":"restore","wanted":true,)"
       R"("waits_for":"evidence","note":"","connection_now":{"name":"a","phase":"closed","in_phase_ms":5000},)"
       R"("story":[{"at_ms":1000,"text":"sent: 10 at 99, as a.1"},{"at_ms":null,"text":"changed since then"}],)"
       R"("waiting":"for its cancel"})");

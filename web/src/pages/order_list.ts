@@ -16,12 +16,8 @@ export const isOver = (order: Order): boolean => FINISHED.includes(order.state) 
 
 /** `phase` is that of its connection. Unless that is live, nobody hears what becomes of the order. */
 export function stateOf(order: Order, phase = "live"): string {
-  if (order.deserted && !isOver(order)) return "deserted";
-  if (order.in_doubt) return "in_doubt";
-  if (order.lost) return "being_restored";
-  if (order.state === "cancelled" && order.refusal) return "lost,_not_restored";
-  if (order.waits_for === "cancel") return "being_cancelled";
-  return isOver(order) || phase === "live" ? order.state : `${order.state}_when_last_known`;
+  const isKnown = isOver(order) || order.in_doubt || order.deserted || phase === "live";
+  return isKnown ? order.state_text : `${order.state_text} when last known`;
 }
 
 /** A pool's orders are in the log, so any node has them. A node's own orders are only there. */

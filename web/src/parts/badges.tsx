@@ -32,14 +32,15 @@ const TONES: Record<Exclude<Tone, "warn">, string[]> = {
     "undone",
     "nack",
     "differed",
-    "deserted",
-    "lost,_not_restored",
+    "in doubt",
+    "unknown, deserted",
+    "lost, the rest refused",
   ],
   quiet: ["left", "stopped", "gone", "filled", "cancelled", "committed", "removed", "unchecked"],
 };
 
 export function toneOf(state: string): Tone {
-  return (["good", "bad", "quiet"] as const).find((tone) => TONES[tone].includes(state)) ?? "warn";
+  return (["good", "bad", "quiet"] as const).find((tone) => TONES[tone].includes(state.replace(/:.*/, ""))) ?? "warn";
 }
 
 /** A state as a word, never as a colour alone. */
