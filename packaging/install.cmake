@@ -20,6 +20,7 @@ install(TARGETS demo-shim RUNTIME DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/caf-n
 install(PROGRAMS scripts/launcher.py scripts/demo_orders.py DESTINATION "${data}/demo")
 install(FILES scripts/demo_cluster.py scripts/demo_options.py scripts/demo_paths.py scripts/regions.py
   scripts/local_etcd.py scripts/demo_config.py scripts/demo_parts.py scripts/demo_trial.py
+  scripts/demo_trial_waiter.py
   scripts/demo_trial_folder.py scripts/demo_trial_monitor.py scripts/demo_bad_day.py scripts/demo_trial_maker.py
   DESTINATION "${data}/demo")
 install(DIRECTORY conf/chaos/ DESTINATION "${data}/chaos" FILES_MATCHING PATTERN "*.yaml")

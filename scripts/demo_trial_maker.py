@@ -2,6 +2,7 @@
 import argparse
 import os
 import pathlib
+import select
 import selectors
 import signal
 import subprocess
@@ -13,9 +14,9 @@ import demo_options
 import demo_parts
 import demo_paths
 from demo_trial_folder import Member, TrialError, TrialFolder, try_lock
+from demo_trial_waiter import Waiter
 
 KEY = "maker"
-STEP_SECONDS = 0.25
 LINE_BYTES_MAX = 65_536
 
 
@@ -28,7 +29,7 @@ def read_command(words: list[str]) -> list[str]:
     return parser.parse_args(words).command
 
 
-def await_key(folder: TrialFolder) -> pathlib.Path:
+def await_key(folder: TrialFolder, waiter: Waiter) -> pathlib.Path:
     """Gives the file of the key's secret, which lasts as long as the trial."""
     secret, said = folder.run / f"{KEY}.secret", ""
     while True:
@@ -39,7 +40,7 @@ def await_key(folder: TrialFolder) -> pathlib.Path:
             break
         if not said:
             demo_parts.say(said := "waiting for the trial's pool, which needs three nodes")
-        time.sleep(STEP_SECONDS)
+        waiter.wait(members)
     keys = (demo_parts.ask_node(members[0].socket, "GET", "strategies") or {}).get("keys", [])
     made_ms = next((key["created_ms"] for key in keys if key["name"] == KEY and not key.get("revoked")), None)
     if made_ms is None:
@@ -59,7 +60,7 @@ class Runners:
     def __init__(self, folder: TrialFolder, secret: pathlib.Path, command: list[str]) -> None:
         self.folder, self.secret, self.command = folder, secret, command
         self.processes: dict[tuple[str, int], subprocess.Popen[bytes]] = {}  # by node and port
-        self.outputs = selectors.DefaultSelector()
+        self.outputs = selectors.EpollSelector()
 
     def start(self, member: Member) -> None:
         if (member.name, member.gateway_port) in self.processes:
@@ -73,8 +74,11 @@ class Runners:
         if process.stdout:
             self.outputs.register(process.stdout, selectors.EVENT_READ, (member.name, bytearray()))
 
-    def print_output(self) -> None:
-        for ready, _ in self.outputs.select(STEP_SECONDS):
+    def pids(self) -> list[int]:
+        return [process.pid for process in self.processes.values() if process.poll() is None]
+
+    def print_output(self, seconds: float | None) -> None:
+        for ready, _ in self.outputs.select(seconds):
             node, unprinted = ready.data
             if not (more := os.read(ready.fd, LINE_BYTES_MAX)):
                 self.outputs.unregister(ready.fileobj)
@@ -91,11 +95,11 @@ class Runners:
         for process in self.processes.values():
             process.terminate()
         while self.outputs.get_map():
-            self.print_output()
+            self.print_output(None)
 
 
 def serve(binaries: pathlib.Path, words: list[str]) -> int:
-    command, folder = read_command(words), TrialFolder(binaries)
+    command, folder, waiter = read_command(words), TrialFolder(binaries), Waiter()
     demo_options.drop_foreign_variables()
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
@@ -106,7 +110,7 @@ def serve(binaries: pathlib.Path, words: list[str]) -> int:
         if not try_lock(os.open(folder.run / f"{KEY}.runners", os.O_RDONLY | os.O_CREAT, 0o600)):
             raise TrialError("`caf-node maker` runs already; stop that one first")
         command = command or demo_cluster.maker_command(folder.exchange().instrument, *demo_cluster.MAKER_OPTIONS)
-        runners = Runners(folder, await_key(folder), command)
+        runners = Runners(folder, await_key(folder, waiter), command)
         cafctl = demo_paths.typed(binaries / "cafctl")
         demo_parts.say(f"look        {cafctl} program ls;  {cafctl} order ls\n"
                        f"break       {cafctl} sup kill programs/{KEY} --node HOLDER, or kill -9 that node\n"
@@ -114,7 +118,8 @@ def serve(binaries: pathlib.Path, words: list[str]) -> int:
         while (members := folder.running()) and not runners.failure():
             for member in members:
                 runners.start(member)
-            runners.print_output()
+            waiter.wait(members, runners.pids(), {runners.outputs.fileno(): select.POLLIN})
+            runners.print_output(0)
         return runners.failure()
     except KeyboardInterrupt:
         return 0

@@ -1,6 +1,7 @@
 """The process beside each node of the local trial. It reports to the node's terminal, and keeps the simulator up."""
 import contextlib
 import os
+import select
 import signal
 import time
 from typing import Any
@@ -10,9 +11,9 @@ import demo_parts
 import demo_paths
 import regions
 from demo_trial_folder import Member, TrialFolder, replace_text, try_lock
+from demo_trial_waiter import STEP_SECONDS, Waiter
 
 VOTERS = 3
-STEP_SECONDS = 0.2
 RETRY_SECONDS_MAX = 10
 EXPLAIN_AFTER_SECONDS = 5  # an election is no news
 LINK_VALID_MS = 24 * 3600 * 1000
@@ -60,6 +61,9 @@ class Simulator:
             command += ["--control-token-file", str(self.folder.simulator_token), "--private"]
             self.part = demo_parts.Part("exchange-sim", command, demo_paths.fresh_log(self.folder.path, "exchange-sim"))
             self.is_announced = False
+
+    def pids(self) -> list[int]:
+        return [self.part.process.pid] if self.part and not self.part.ended() else []
 
     def close(self) -> None:
         if self.part:
@@ -167,7 +171,7 @@ def release_terminal() -> None:
 
 
 def run(folder: TrialFolder, member: Member) -> None:
-    reporter, has_terminal = Reporter(folder, member), os.isatty(1)
+    reporter, waiter, has_terminal = Reporter(folder, member), Waiter(), os.isatty(1)
     with contextlib.closing(Simulator(folder)) as simulator:
         while member in folder.running():
             if has_terminal and not os.isatty(1):  # its window was closed, and to a node SIGHUP only means "reload"
@@ -175,9 +179,9 @@ def run(folder: TrialFolder, member: Member) -> None:
                 os.kill(member.pid, signal.SIGTERM)
             simulator.keep_running()
             reporter.step()
-            time.sleep(STEP_SECONDS)
+            waiter.wait([member], simulator.pids(), {1: select.POLLHUP} if has_terminal else {})
         release_terminal()
-        while simulator.part and folder.running():
+        while simulator.part and (others := folder.running()):
             simulator.keep_running()
-            time.sleep(STEP_SECONDS)
+            waiter.wait(others, simulator.pids())
     folder.tidy()
