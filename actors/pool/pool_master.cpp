@@ -21,6 +21,12 @@ constexpr std::uint64_t commands_of_entry = 5;
 constexpr int emptied_at_once = 256;
 constexpr std::size_t pieces_at_once = 8; // orders wait behind them
 
+/// The master decides anew only when it has read its last decree. Decrees about keys are apart from that: each rests on
+/// one key alone, and across regions the wait would cost a successor a whole commit.
+bool is_awaited(const batch& decree) {
+  return !decree.commands.empty() && !std::holds_alternative<command::rule>(decree.commands.front());
+}
+
 } // namespace
 
 void pool_master::act(bool is_second) {
@@ -41,8 +47,11 @@ void pool_master::act(bool is_second) {
     return;
   if (const auto now = at_.lease_now(); now - std::exchange(acted_, now) > node_lease / 3 || !coordinator_) {
     coordinator_.emplace(now);
+    keys_ = {};
     waits_until_ = {};
   }
+  if (auto passes = keys_.decide(at_.picture.state, at_.picture.seen); !passes.empty())
+    decree(std::move(passes));
   if (at_.now() < waits_until_)
     return;
   unseen_ = 0;
@@ -106,7 +115,7 @@ void pool_master::decree(std::vector<command::any> commands) {
   batch what{at_.inputs.node, epoch_, 0, 0, false, std::move(commands)};
   while (written(what).size() > consensus::value_table::value_bytes_max)
     what.commands.resize(what.commands.size() / 2);
-  if (!what.commands.empty()) {
+  if (is_awaited(what)) {
     waits_until_ = at_.now() + node_lease;
     ++unseen_;
   }
@@ -126,7 +135,7 @@ void pool_master::write(consensus::command what) {
 }
 
 void pool_master::saw(const batch& entry) {
-  if (entry.number == 0 && entry.run == epoch_ && !entry.commands.empty() && unseen_ != 0 && --unseen_ == 0)
+  if (entry.number == 0 && entry.run == epoch_ && is_awaited(entry) && unseen_ != 0 && --unseen_ == 0)
     waits_until_ = {};
   if (const auto base = at_.queue.base(); std::exchange(base_, base) != base) {
     trimmed_ = std::max(trimmed_, base - std::min<std::uint64_t>(base, consensus::value_table::keys_max));

@@ -2,6 +2,7 @@
 
 #include "actors/pool/controller_context.hpp"
 #include "actors/pool/plan/coordinator.hpp"
+#include "actors/pool/plan/key_coordinator.hpp"
 #include "actors/pool/state/queue_rescue.hpp"
 
 namespace cafnode::pool {
@@ -30,6 +31,7 @@ private:
   const keeper_context& at_;
   std::uint64_t epoch_ = 0;
   std::optional<coordinator> coordinator_;
+  key_coordinator keys_;
   std::optional<queue_rescue> rescue_;
   base::time_point acted_{};       // by the lease clock
   base::time_point waits_until_{}; // for its last decrees

@@ -49,9 +49,11 @@ std::vector<command::any> key_coordinator::decide(const pool_state& state, const
       .unaware_nodes = std::move(unaware),
       .unheard_for = unheard_for,
       .standing_of = std::bind_front(standing_of, std::cref(tables), std::cref(seen))};
+  std::erase_if(under_way_, [&seen](const auto& sent) { return seen.now - sent.second >= repeated_after; });
   std::vector<command::any> commands;
   for (const auto& decided : planner_.decide(tables.rules, around, seen.now))
-    commands.emplace_back(command::rule{0, risk::written(decided)});
+    if (auto bytes = risk::written(decided); under_way_.emplace(bytes, seen.now).second)
+      commands.emplace_back(command::rule{0, std::move(bytes)});
   return commands;
 }
 

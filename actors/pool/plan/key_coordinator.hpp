@@ -11,6 +11,9 @@ public:
   /// A holder that has lost its node with the master needs the new master to renew.
   static constexpr std::chrono::milliseconds renewals_arrive_within{600};
 
+  /// A command that the state does not show yet is taken to be under way for so long.
+  static constexpr std::chrono::milliseconds repeated_after{500};
+
   /// `seen` has just looked at this state.
   [[nodiscard]] std::vector<command::any> decide(const pool_state& state, const lookout& seen);
 
@@ -26,6 +29,7 @@ private:
   [[nodiscard]] bool is_quiet(const pool_state& state, const std::string& key, base::time_point now) const;
 
   risk::key_planner planner_;
+  by_name<base::time_point> under_way_;            // since when, by the bytes of the command
   std::optional<base::time_point> since_;          // of its first decision
   by_name<std::int64_t> stamps_ms_;                // by node: of the last report that it has read
   by_name<by_name<exchange_time>> exchange_times_; // by node and exchange
