@@ -31,6 +31,7 @@ struct keeper_context {
   base::time_point lease_end{};                   // by the lease clock
   std::vector<pool_offer> offers = inputs.offers; // as they are now
   std::uint64_t last_earlier_entry = 0;           // see level_filter
+  std::uint64_t quotas_resume_at = 0; // a place in `out`; until the log has that, this node keeps only its floors
   /// Sends an early fill to the other nodes of its key. A copy can be called from any thread.
   std::function<void(const orders::order_event&)> forward_fill{};
 

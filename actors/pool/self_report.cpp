@@ -33,6 +33,15 @@ command::node_report report_of(const cluster::cluster_view& nodes, const consens
   return made;
 }
 
+bool hears_majority(const cluster::cluster_view& nodes, const consensus::log_status& log) {
+  const auto voters = std::ranges::count_if(log.seats, [](const auto& seat) { return seat.sits.votes(); });
+  const auto heard = std::ranges::count_if(nodes.rows, [&log](const cluster::member_row& row) {
+    const auto* seat = log.find(row.about.node);
+    return (row.is_self || cluster::is_heard(row.state)) && seat != nullptr && seat->sits.votes();
+  });
+  return log.etcd || voters == 0 || 2 * heard > voters;
+}
+
 bool leaves_no_majority(const pool_tables& tables, const cluster::cluster_view& nodes,
                         const consensus::log_status& log) {
   const auto voters = std::ranges::count_if(log.seats, [](const auto& seat) { return seat.sits.votes(); });
@@ -49,7 +58,7 @@ std::vector<linked_node> links_of(const cluster::cluster_view& nodes) {
   std::vector<linked_node> all;
   for (const auto& row : nodes.rows)
     all.push_back({row.about.node, row.is_self || cluster::is_heard(row.state), false, row.round_trip_us,
-                   is_closed_everywhere(nodes, row)});
+                   is_closed_everywhere(nodes, row), row.is_refused});
   for (const auto& gone : nodes.forgotten)
     if (nodes.find(gone.node) == nullptr)
       all.push_back({gone.node, false, true});

@@ -12,6 +12,9 @@ namespace cafnode::pool {
                                              std::uint32_t cores);
 [[nodiscard]] std::vector<linked_node> links_of(const cluster::cluster_view& nodes);
 
+/// Whether this node hears most voters, itself included. True if the log has no voters of the cluster's own.
+[[nodiscard]] bool hears_majority(const cluster::cluster_view& nodes, const consensus::log_status& log);
+
 /// Whether the nodes that stay when this one has stopped are too few for a master. Where the log has no voters of the
 /// cluster's own, one node is enough.
 [[nodiscard]] bool leaves_no_majority(const pool_tables& tables, const cluster::cluster_view& nodes,

@@ -114,7 +114,8 @@ void tenancy::follow_offers() {
 void tenancy::hold_shares() {
   const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
   // Budgets go by the steady clock, which may be slewed by a tenth. Each tick corrects this.
-  const auto until = at_.now() + (at_.has_lease() ? (at_.lease_end - at_.lease_now()) * 9 / 10 : base::duration{});
+  const bool has_quotas = at_.has_lease() && at_.out.committed() >= at_.quotas_resume_at;
+  const auto until = at_.now() + (has_quotas ? (at_.lease_end - at_.lease_now()) * 9 / 10 : base::duration{});
   for (const auto& [account, budget] : at_.picture.budgets) {
     const bool takes_all = CAFNODE_MUTANT(share_ignored);
     const auto share = takes_all ? 1000 : own != nullptr ? own->share_of(account) : 0;

@@ -38,6 +38,7 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"share_ignored", "actors/pool/tenancy.cpp", "spends the whole account on each node"},
     pool_mutant{"share_taken_unseen", "actors/pool/state/pool_state.cpp",
                 "gives a share away before its node has heard of that"},
+    pool_mutant{"closed_is_dead", "actors/pool/plan/coordinator.cpp", "gives away the share of a node that is cut off"},
     pool_mutant{"share_taken_early", "actors/pool/plan/coordinator.cpp", "gives a share away before its lease is over"},
     pool_mutant{"cancel_share_ignored", "actors/pool/cancel_quota.cpp", "uses all cancels of the account on each node",
                 "I11_account_overdrawn"}

@@ -27,12 +27,23 @@ struct front {
   front(asio::io_context& io, const asio::ip::address& at, const shim_node& node)
       : address{at}, port{node.port}, lines{io, {at, node.front}}, datagrams{io, {at, node.front}} {}
 
+  /// A port that is listened on cannot be bound. The node would take a connection for a visitor.
+  [[nodiscard]] bool has_node() {
+    tcp::acceptor probe{lines.get_executor()};
+    error_code error;
+    probe.open(tcp::v4(), error);
+    probe.set_option(tcp::acceptor::reuse_address{true}, error);
+    probe.bind({address, port}, error);
+    return error.failed();
+  }
+
   asio::ip::address address;
   std::uint16_t port;
   tcp::acceptor lines;
   udp::socket datagrams;
   udp::endpoint sender;
   std::array<char, 65'536> bytes{};
+  int looks_without_node = 0; // in a row
 };
 
 class running_shim final : public link_shim {
@@ -63,6 +74,7 @@ public:
   }
 
   void start() {
+    follow_nodes();
     thread_ = std::thread{[this] {
       cluster::run_ahead();
       io_.run();
@@ -111,8 +123,37 @@ private:
     return std::nullopt;
   }
 
+  void reopen(std::size_t place) {
+    auto& before = fronts_[place];
+    try {
+      before.lines = tcp::acceptor{io_, {before.address, before.datagrams.local_endpoint().port()}};
+      accept(place);
+    } catch (const boost::system::system_error&) {
+      before.looks_without_node = 1; // the next look tries again
+    }
+  }
+
+  /// The host of a node that has ended refuses connections. A refusal cannot be delayed by the way, so the front closes
+  /// a little later.
+  void follow_nodes() {
+    constexpr std::chrono::milliseconds look_every{50};
+    constexpr int looks_max = 3;
+    for (std::size_t place = 0; place < fronts_.size(); ++place) {
+      auto& before = fronts_[place];
+      before.looks_without_node = before.has_node() ? 0 : std::min(before.looks_without_node + 1, looks_max);
+      if (before.looks_without_node == looks_max) {
+        before.lines.close();
+      } else if (!before.lines.is_open()) {
+        reopen(place);
+      }
+    }
+    at(base::clock::now() + look_every, [this] { follow_nodes(); });
+  }
+
   void accept(std::size_t to) {
     fronts_[to].lines.async_accept([this, to](error_code error, tcp::socket socket) {
+      if (error == asio::error::operation_aborted || !fronts_[to].lines.is_open())
+        return;
       if (error) // no file is left, say
         return at(base::clock::now() + std::chrono::milliseconds{100}, [this, to] { accept(to); });
       std::erase_if(relays_, [](const auto& each) { return each.expired(); });

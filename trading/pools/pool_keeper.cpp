@@ -260,6 +260,19 @@ bool pool_keeper::look() {
   return is_second;
 }
 
+/// The others may take this node for dead, and pass its quotas on before its lease is over.
+void pool_keeper::watch_majority(const consensus::log_status& log) {
+  constexpr std::chrono::milliseconds unheard_max{200}; // a stall of the failure detector must not cost the quotas
+  auto& at = parts_->at;
+  at.picture.seen.has_voters = !log.etcd;
+  if (hears_majority(*inputs_->nodes->latest(), log))
+    without_majority_since_.reset();
+  else if (!without_majority_since_)
+    without_majority_since_ = at.now();
+  else if (at.now() - *without_majority_since_ >= unheard_max && at.out.committed() >= at.quotas_resume_at)
+    at.quotas_resume_at = at.out.push(command::sign{});
+}
+
 /// No second report is made while the log has not taken the first.
 void pool_keeper::report() {
   auto& at = parts_->at;
@@ -276,6 +289,7 @@ void pool_keeper::report() {
   parts_->sessions.report(is_due);
   const auto log = inputs_->master->latest();
   at.knows_master = !log.master.empty();
+  watch_majority(log);
   if (!is_time)
     return;
   if (log.owner.id != log_id_)

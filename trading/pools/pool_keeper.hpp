@@ -5,6 +5,10 @@
 #include "actors/pool/state/pool_news.hpp"
 #include "runtime/process/process_base.hpp"
 
+namespace cafnode::consensus {
+struct log_status;
+} // namespace cafnode::consensus
+
 namespace cafnode::pool {
 
 /// The orders of a node in the pools of its cluster. It reads the log, runs the connections that this gives it, and
@@ -37,6 +41,7 @@ private:
   void tick();
   [[nodiscard]] bool look();
   void report();
+  void watch_majority(const consensus::log_status& log);
   void on_applied(const batch& entry, pool_news news);
   void tell_if_cut_off();
   void begin_to_leave(const caf::error& reason);
@@ -55,6 +60,7 @@ private:
   std::vector<batch> for_controller_; // entries since the last review
   bool had_lease_ = false;            // at the last tick or entry
   bool is_cut_off_ = false;
+  std::optional<base::time_point> without_majority_since_;
   std::optional<std::pair<caf::error, base::time_point>> stopping_; // why, and by when
 };
 

@@ -162,10 +162,10 @@ std::vector<command::any> coordinator::decide(const pool_state& state, const loo
       rebalance(now, pool.spec);
     grade(now, pool);
   }
+  end_quotas(now);
   if (now.decided.empty())
     for (auto& each : next_grants(now.tables, seen))
       now.decided.emplace_back(std::move(each));
-  std::ranges::move(keys_.decide(state, seen), std::back_inserter(now.decided));
   return std::move(now.decided);
 }
 
@@ -203,6 +203,18 @@ void coordinator::end_leases(round& now) const {
     if (const auto& sight = now.seen.nodes.at(name);
         (!node.has_lapsed || sight.link.is_forgotten) && now.seen.lease_now - std::max(sight.spoke, since_) > lease)
       now.decided.emplace_back(command::lapse{name, node.heard_at, sight.link.is_forgotten});
+}
+
+/// A partition can close links too, so the node's host must also say that nobody listens there. A firewall can fake
+/// even that, and then the node gives its quotas up by itself: see `pool_keeper::watch_majority`.
+void coordinator::end_quotas(round& now) {
+  const auto is_above_floor = [](const auto& share) { return share.second.held > share.second.floor; };
+  for (const auto& [name, node] : now.tables.nodes)
+    if (const auto& link = now.seen.nodes.at(name).link; now.seen.has_voters && !link.is_heard && link.is_closed &&
+                                                         (link.is_refused || CAFNODE_MUTANT(closed_is_dead)) &&
+                                                         !node.has_lapsed &&
+                                                         std::ranges::any_of(node.shares, is_above_floor))
+      now.decided.emplace_back(command::lapse{.node = name, .heard_at = node.heard_at, .is_of_quotas = true});
 }
 
 /// What is lost comes before what is planned, and then who has the most orders.

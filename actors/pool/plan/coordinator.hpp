@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/pool/plan/key_coordinator.hpp"
 #include "actors/pool/plan/node_selector.hpp"
 #include "actors/pool/state/pool_state.hpp"
 
@@ -25,6 +24,7 @@ private:
 
   static void define_pools(round& now, std::int64_t unix_ms);
   void end_leases(round& now) const;
+  static void end_quotas(round& now);
   static void replace(round& now, const pool_spec& pool);
   static void evacuate(round& now, const pool_spec& pool);
   static void move_home(round& now, const pool_spec& pool);
@@ -33,7 +33,6 @@ private:
 
   base::time_point since_;
   by_name<hysteresis> patience_; // by pool and node
-  key_coordinator keys_;
 };
 
 /// Orders of this connection that a move would cancel: those that were placed with `after_loss: cancel`.

@@ -23,7 +23,8 @@ struct linked_node {
   bool is_heard = false;
   bool is_forgotten = false;
   std::uint32_t round_trip_us = 0;
-  bool is_closed = false; // its links to this node and to all others that are heard have ended
+  bool is_closed = false;  // its links to this node and to all others that are heard have ended
+  bool is_refused = false; // its host says that nobody listens there
 };
 
 /// What the log cannot have: since when things are as they are, by this node's clock. Every node keeps it, so that a
@@ -89,6 +90,7 @@ struct lookout {
   by_name<node_sight> nodes;
   by_name<connection_sight> connections;
   std::size_t strangers = 0; // nodes that are heard, and have not said yet which exchanges they reach
+  bool has_voters = false;   // the nodes keep the log themselves, so a node without links cannot write to it
   base::time_point now{};
   base::time_point lease_now{};
   evacuation_policy evacuations;

@@ -202,6 +202,7 @@ struct lapse {
   std::string node;
   std::uint64_t heard_at = 0;
   bool is_forgotten = false; // by an operator: its floors are free, too
+  bool is_of_quotas = false; // its process has ended, so its quotas pass on before its lease is over
 };
 
 struct grade {

@@ -195,11 +195,11 @@ void pool_state::take(const command::lapse& what) {
   auto* node = row_of(is_.nodes, what.node);
   if (node == nullptr || node->heard_at != what.heard_at)
     return;
-  if (!CAFNODE_MUTANT(lost_lease_kept))
+  if (!what.is_of_quotas && !CAFNODE_MUTANT(lost_lease_kept))
     enforce(is_.rules.lose_node(what.node, sender_));
   if (what.is_forgotten)
     is_.nodes.erase(what.node);
-  else if (!std::exchange(node->has_lapsed, true))
+  else if (!std::exchange(node->has_lapsed, node->has_lapsed || !what.is_of_quotas))
     for (auto& [account, share] : node->shares) {
       const auto left = std::max(session::floor_of(share.held), share.floor);
       share = {left, left, is_.applied, left};

@@ -139,7 +139,7 @@ void fields(Archive& all, grant& of) {
 
 template<class Archive>
 void fields(Archive& all, lapse& of) {
-  all(of.node, of.heard_at, of.is_forgotten);
+  all(of.node, of.heard_at, of.is_forgotten, of.is_of_quotas);
 }
 
 template<class Archive>

@@ -30,6 +30,7 @@ struct member_row {
   bool is_self = false;            //
   std::uint32_t round_trip_us = 0; // to it; 0: not measured
   std::vector<witness> seen_by;    // what the other members say of it
+  bool is_refused = false;         // its host has answered this node's last dial: nobody listens there
 };
 
 /// What came of a link that this node dialed.

@@ -76,7 +76,7 @@ std::vector<member_row> membership::rows() const {
                                                             : member_state::up;
   all.push_back({self_, own_state, {}, true, 0, {}});
   for (const auto& [node, one] : others_)
-    all.push_back({one.about, one.state, one.since, false, one.round_trip_us, {}});
+    all.push_back({one.about, one.state, one.since, false, one.round_trip_us, {}, one.is_refused});
   for (auto& row : all)
     for (const auto& [node, other] : others_)
       for (const auto& each : other.about.sees)

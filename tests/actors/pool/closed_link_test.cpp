@@ -18,6 +18,28 @@ TEST_CASE("a node whose links have closed is lost at once, unless lost_after was
   }
 }
 
+TEST_CASE("the quota of a node passes on at once only if its host says that it has ended") {
+  for (const auto& [is_refused, has_voters] : {std::pair{true, true}, {false, true}, {true, false}}) {
+    pool_rig rig;
+    rig.seen.has_voters = has_voters;
+    rig.join({"a1", "b1", "c1"});
+    rig.pass(2s);
+    const auto& lost = rig.state.tables().nodes.at("a1");
+    const auto share = lost.share_of("deribit/main");
+    rig.up.erase("a1");
+    rig.closed.insert("a1");
+    if (is_refused)
+      rig.refused.insert("a1");
+    rig.pass(100ms, 10ms);
+    CHECK(!lost.has_lapsed);
+    CHECK(lost.share_of("deribit/main") == (is_refused && has_voters ? session::floor_of(share) : share));
+    CHECK(rig.state.tables().free_of("deribit/main") < 5);
+    rig.pass(4s);
+    CHECK(lost.has_lapsed);
+    CHECK(lost.share_of("deribit/main") == session::floor_of(share));
+  }
+}
+
 TEST_CASE("links count as closed only when this node and every witness say so") {
   cluster::cluster_view view;
   auto& row = view.rows.emplace_back();

@@ -36,7 +36,8 @@ struct pool_rig {
   by_name<egress::node_standing> proxies; // by node; `room` is that of a node without connections
   bool starts = true;                     // connections become live
   std::vector<observe::event> events;
-  std::set<std::string> closed; // nodes that are not up, and whose links have ended
+  std::set<std::string> closed;  // nodes that are not up, and whose links have ended
+  std::set<std::string> refused; // of those, the ones whose hosts say that nobody listens
 
   pool_news apply(batch what) {
     auto news = state.apply(read_batch(written(what)).value());
@@ -70,7 +71,7 @@ struct pool_rig {
       std::vector<linked_node> links;
       links.reserve(closed.size());
       for (const auto& node : closed)
-        links.push_back({.node = node, .is_closed = true});
+        links.push_back({.node = node, .is_closed = true, .is_refused = refused.contains(node)});
       for (const auto& [node, report] : up) {
         links.push_back({node, true});
         say(node, report);
