@@ -32,13 +32,20 @@ std::uint32_t held_back(const keeper_context& at, const pool_offer& offer) {
   return static_cast<std::uint32_t>(half);
 }
 
-/// A node uses one slot of each limit however small its share is, so its share has to pay for that one.
+/// A node uses one slot of each limit however small its share is, so its share has to pay for that one. A new home
+/// needs a second, since its marker would hold up its first order for a whole window. So that is lent only in need.
 std::uint32_t least_share(const keeper_context& at, const pool_offer& offer) {
   std::int64_t least = 0;
   for (const auto& rule : offer.spec.limits.rules)
     if (counts_orders(rule) && rule.limit != 0)
       least = std::max(least, (1000 + rule.limit - 1) / rule.limit);
-  return has_spare_slots(at, offer) ? held_back(at, offer) : static_cast<std::uint32_t>(least);
+  const auto slot = static_cast<std::uint32_t>(least);
+  const bool is_needed = std::ranges::any_of(at.tables().nodes, [&offer](const auto& node) {
+    return node.second.said.demand_of(offer.spec.account) == rate_demand::short_of;
+  });
+  if (has_spare_slots(at, offer))
+    return held_back(at, offer) + (is_needed ? 0 : slot + 1);
+  return is_needed ? slot : 2 * slot;
 }
 
 } // namespace

@@ -246,7 +246,6 @@ session_records tenancy::records() const {
   return all;
 }
 
-/// A home that strategies use keeps the rate at hand while they pause.
 std::vector<rate_demand> tenancy::demands() const {
   constexpr std::uint32_t step = 50; // each change costs a report and a decree
   std::vector<rate_demand> all;
@@ -254,7 +253,8 @@ std::vector<rate_demand> tenancy::demands() const {
     const bool has_home = std::ranges::any_of(berths_, [&name = account](const auto& each) {
       return each.second.pool().account == name && each.second.block().has_keys();
     });
-    if (const auto permille = has_home ? 1000 : (budget->demand(at_.now()) + step - 1) / step * step; permille != 0)
+    const auto used = (budget->demand(at_.now()) + step - 1) / step * step;
+    if (const auto permille = std::max(used, has_home ? rate_demand::at_hand : 0); permille != 0)
       all.push_back({account, permille});
   }
   return all;

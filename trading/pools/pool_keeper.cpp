@@ -283,7 +283,9 @@ void pool_keeper::report() {
   auto reaches = parts_->sessions.reaches();
   parts_->health.tick(reaches);
   auto demands = parts_->sessions.demands();
-  const auto short_of = static_cast<std::size_t>(std::ranges::count(demands, 1000U, &rate_demand::permille));
+  const auto short_of =
+      static_cast<std::size_t>(std::ranges::count(demands, rate_demand::at_hand, &rate_demand::permille) +
+                               2 * std::ranges::count(demands, rate_demand::short_of, &rate_demand::permille));
   const bool is_time = at.now() >= report_due_ || reaches.size() != reached_ || short_of > short_of_;
   const bool is_due = is_time && at.out.committed() >= reported_;
   parts_->sessions.report(is_due);

@@ -55,7 +55,7 @@ private:
   std::uint64_t reported_ = 0; // the place of its last report in the outbox; 0: it has not enrolled
   base::time_point report_due_{};
   std::size_t reached_ = 0;           // exchanges, by that report
-  std::size_t short_of_ = 0;          // accounts whose rate it wanted all of, likewise
+  std::size_t short_of_ = 0;          // how badly it wanted the whole rate of its accounts, likewise
   bool may_decide_ = false;           // the controller, after the next review
   std::vector<batch> for_controller_; // entries since the last review
   bool had_lease_ = false;            // at the last tick or entry

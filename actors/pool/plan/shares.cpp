@@ -102,7 +102,8 @@ std::vector<command::grant> next_order_grants(const pool_tables& tables, const l
   const auto wants_more = [&](const node_row& node) {
     const auto demand = node.said.demand_of(account);
     const auto usual = node.share_of(account);
-    return demand > usual && (demand == 1000 || tables.order_share_of(node, account) > usual + by_rounding);
+    return demand > usual &&
+           (demand >= rate_demand::at_hand || tables.order_share_of(node, account) > usual + by_rounding);
   };
   std::uint32_t busy = 0;
   std::uint32_t unused = 0;

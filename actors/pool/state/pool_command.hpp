@@ -33,6 +33,9 @@ struct queue_wait {
 
 /// How much of an account's rate for orders a node could use.
 struct rate_demand {
+  static constexpr std::uint32_t at_hand = 999;   // a home that strategies use keeps the rate while they pause
+  static constexpr std::uint32_t short_of = 1000; // its requests have had to wait
+
   std::string account;
   std::uint32_t permille = 0;
 
