@@ -34,7 +34,9 @@ launched_nodes::launched_nodes(const chaos::script_stage& wanted, const std::str
 }
 
 std::size_t launched_nodes::index_of(const std::string& node) {
-  return std::stoul(node.substr(node.find('-') + 1)) - 1;
+  constexpr std::string_view prefix = "node-";
+  require(node.starts_with(prefix), fmt::format("'{}' is not the name of a node", node));
+  return std::stoul(node.substr(prefix.size())) - 1;
 }
 
 std::int64_t launched_nodes::now_us() const {

@@ -105,6 +105,17 @@ std::string choose_victim(pool_bed& bed, const std::string& name, std::size_t ro
   return name.starts_with("region") ? text_in(member, "region") : node;
 }
 
+/// The node that is called `victim`, or all nodes of the region that is called so.
+std::set<std::string> nodes_of(pool_bed& bed, const std::string& victim) {
+  std::set<std::string> names;
+  const auto listed = bed.ask("node-1", "GET", "/api/v1/nodes");
+  for (const auto& each : list_in(listed, "nodes"))
+    if (text_in(each, "name") == victim || text_in(each, "region") == victim)
+      names.insert(text_in(each, "name"));
+  require(!names.empty(), fmt::format("no node or region is called '{}'", victim));
+  return names;
+}
+
 struct loss_times {
   std::vector<double> proven, live_again;
   std::size_t spares_taken = 0;
@@ -183,21 +194,24 @@ void lose(pool_bed& bed, const std::string& victim, const std::vector<std::strin
     }
   if (stated.proven.size() == ours.proven.size()) // a false alarm has just changed things
     return;
+  const auto nodes = nodes_of(bed, victim);
   std::set<std::string> lost;
   for (const auto& each : list_in(before, "connections"))
-    if (text_in(each, "node") == victim)
+    if (nodes.contains(text_in(each, "node")))
       lost.insert(text_in(each, "name"));
   const bool adopts = before.at("orders_outlive_node").as_bool();
   static_cast<void>(stage.news());
   const auto at = stage.now_us();
-  stage.kill(victim);
+  for (const auto& node : nodes)
+    stage.kill(node);
   const auto done = adopts ? wait_for_adoption(bed, lost) : wait_for_restoration(bed, at);
   ours.proven.push_back(ms_of(done.proven_us - at));
   ours.live_again.push_back(ms_of(done.live_again_us - at));
   ours.spares_taken += done.spares_taken;
   if (adopts)
     check_adopted(bed, labels, text_in(before, "coordinator"), at);
-  stage.restart(victim);
+  for (const auto& node : nodes)
+    stage.restart(node);
 }
 
 bench_case loss_case(const std::string& name, const pools_options& options) {
