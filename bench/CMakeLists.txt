@@ -4,6 +4,11 @@ cafnode_module(bench_parts PRECOMPILED node
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
   DEPS cafnode::node cafnode::chaos_run cafnode_version Boost::json simdjson::simdjson fmt::fmt)
 
+# A batch of their own, since the client's coroutines would add much to the largest unit of the build.
+cafnode_module(bench_breadth COLD PRECOMPILED net
+  SOURCES breadth_bench.cpp client_calls.cpp
+  DEPS cafnode::client Boost::json fmt::fmt)
+
 cafnode_program(caf-bench PRECOMPILED node
   SOURCES bare_client.cpp bare_disk.cpp bare_writer.cpp bench_main.cpp cluster_bench.cpp config_bed.cpp
           config_bench.cpp connections_bench.cpp contestant.cpp
@@ -22,10 +27,10 @@ cafnode_program(caf-bench PRECOMPILED node
           venue_cluster.cpp program_lost_bench.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology cafnode::sim_wire
-       cafnode::client cafnode::bench_parts
+       cafnode::client cafnode::bench_parts cafnode::bench_breadth
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)
 if(CAFNODE_SANITIZE) # there it would measure the sanitizers
-  set_target_properties(caf-bench cafnode_bench_parts PROPERTIES EXCLUDE_FROM_ALL ON)
+  set_target_properties(caf-bench cafnode_bench_parts cafnode_bench_breadth PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
 # For `caf-bench counts`, which finds it beside itself.

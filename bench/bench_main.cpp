@@ -1,3 +1,5 @@
+#include "bench/breadth_bench.hpp"
+#include "bench/client_calls.hpp"
 #include "bench/counts_bench.hpp"
 #include "bench/guarded_run.hpp"
 #include "bench/heartbeat_bench.hpp"
@@ -42,8 +44,9 @@ void add_supervise(CLI::App& app, supervise_options* options, std::function<repo
   const auto quick = std::make_shared<bool>(false);
   auto* supervise = app.add_subcommand(
       "supervise", "Time and memory to start, restart and stop actors, compared with CAF and Erlang/OTP");
-  supervise->add_option("--case", options->cases, "The cases to run: restart, spawn, children, ask; all by default")
-      ->delimiter(',');
+  supervise->add_option("--case", options->cases, "The cases to run; all by default")
+      ->delimiter(',')
+      ->check(CLI::IsMember(supervise_options{}.cases));
   supervise
       ->add_option("--strategy", options->strategies,
                    "The supervision strategies for the cases restart and children; all by default")
@@ -91,8 +94,9 @@ void add_sim(CLI::App& app, sim_options* options, std::function<report()>& bench
 void add_orders(CLI::App& app, orders_options* options, std::function<report()>& bench) {
   auto* orders = app.add_subcommand(
       "orders", "The cost of sending an order, of restoring lost orders, and of keeping finished orders");
-  orders->add_option("--case", options->cases, "The cases to run: place, place_local, place_quorum, ledger, storm")
+  orders->add_option("--case", options->cases, "The cases to run; --full runs all")
       ->delimiter(',')
+      ->check(CLI::IsMember(orders_options{}.cases))
       ->capture_default_str();
   orders->add_option("--rounds", options->place.rounds, "The number of orders in the cases place and place_local")
       ->capture_default_str();
@@ -240,6 +244,34 @@ void add_scale(CLI::App& app, std::function<report()>& bench) {
   scale->callback([options, &bench] { bench = [options] { return run_scale(*options); }; });
 }
 
+void add_breadth(CLI::App& app, std::function<report()>& bench) {
+  const auto options = std::make_shared<breadth_options>();
+  auto* breadth = app.add_subcommand(
+      "breadth", "Time of every route, gateway method, command and client call, at two sizes; needs Python");
+  breadth->add_option("--case", options->cases, "The cases to run; all by default")
+      ->delimiter(',')
+      ->check(CLI::IsMember(breadth_options{}.cases));
+  breadth
+      ->add_option("--rounds", options->rounds,
+                   "How often a call is timed at each size; the case python_order places 200 times as many orders")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
+  breadth->add_option("--seed", options->seed, "The random seed of the inputs")->capture_default_str();
+  breadth->add_option("--call", options->call, "Time only the calls whose name contains this text");
+  breadth->add_flag("--all", options->lists_all, "Show every call, and the reason for each that is not timed");
+  breadth->add_option("--folder", options->folder, "A folder for the nodes' state, on the disk to measure")
+      ->check(CLI::ExistingDirectory)
+      ->capture_default_str();
+  breadth->callback([options, &bench] { bench = [options] { return run_breadth(*options); }; });
+  // The driver of `breadth` starts this hidden command.
+  app.add_subcommand("client-calls")->group("")->callback([&bench] {
+    bench = [] {
+      serve_client_calls();
+      return report{};
+    };
+  });
+}
+
 void add_counts(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<counts_options>();
   auto* counts =
@@ -362,6 +394,7 @@ int run(int argc, char** argv) {
   add_dashboard(app, &sizes.dashboard, bench);
   add_gateway(app, &sizes.gateway, bench);
   add_scale(app, bench);
+  add_breadth(app, bench);
   add_counts(app, bench);
   add_egress(app, &sizes.egress, bench);
   add_foresight(app, &sizes.foresight, bench);

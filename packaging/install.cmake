@@ -29,6 +29,12 @@ install(DIRECTORY clients/python/cafnode clients/python/examples DESTINATION "${
   PATTERN __pycache__ EXCLUDE)
 install(FILES clients/python/pyproject.toml clients/python/README.md DESTINATION "${data}/python")
 
+# The driver of `caf-bench breadth`, with the modules that it imports and the header whose calls it must time.
+install(FILES bench/time_breadth.py packaging/man_pages.py clients/cpp/client.hpp DESTINATION "${data}/bench")
+install(DIRECTORY bench/breadth DESTINATION "${data}/bench" PATTERN __pycache__ EXCLUDE)
+install(FILES scripts/soak_run/__init__.py scripts/soak_run/cluster.py scripts/soak_run/plan.py
+  scripts/soak_run/record.py DESTINATION "${data}/bench/soak_run")
+
 install(FILES gateway/native/openrpc.json DESTINATION "${data}/schema")
 install(FILES packaging/monitoring/alerts.yml packaging/monitoring/dashboard.json packaging/monitoring/prometheus.yml
   DESTINATION "${data}/monitoring")

@@ -1,0 +1,1 @@
+"""The parts of `caf-bench breadth`. See docs/internals/benchmarks.md."""
