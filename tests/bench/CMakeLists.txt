@@ -16,6 +16,10 @@ if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
   set_tests_properties(bench_program bench_program_all PROPERTIES LABELS bench TIMEOUT 300)
   cafnode_extended(bench_program_all)
 
+  add_test(NAME every_case_bench WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
+           COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/every_case.py" $<TARGET_FILE:caf-bench>)
+  set_tests_properties(every_case_bench PROPERTIES LABELS "bench;full" TIMEOUT 3600 RUN_SERIAL TRUE)
+
   set(other_build "")
   if(NOT "${CMAKE_BUILD_TYPE} ${CMAKE_UNITY_BUILD} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}"
      MATCHES "^Release ON GNU 12" OR NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
