@@ -90,8 +90,8 @@ class Caller:
             connection.sock.settimeout(WAIT_SECONDS)
             connection.sock.connect(str(self.fixture.nodes.socket))
             began = time.perf_counter()
-            connection.request(method, target, body,
-                               {"Content-Type": "application/yaml" if "file" in params else "application/json"})
+            connection.request(method, target, body, {
+                "Content-Type": "application/yaml" if "file" in params else "application/json", "X-Caf-Node": "1"})
             response = connection.getresponse()
             answer = response.read()
             seconds = time.perf_counter() - began

@@ -15,6 +15,9 @@ UNTIMED = {name: reason for reason, names in {
     "It ends a node, or needs nodes that are lost for good": (
         f"POST {API}/nodes/{{name}}/kill", f"POST {API}/nodes/{{name}}/forget", f"POST {API}/log/recover",
         "cafctl node kill", "cafctl node forget", "cafctl log recover", "cafctl node roll"),
+    "The nodes trade at Deribit, which has no such setting": (
+        f"POST {API}/leverage", "cafctl account leverage", "gateway account.set_leverage", "python set_leverage",
+        "cpp set_leverage"),
     "It runs until it is stopped": ("cafctl program serve",),
     "It needs a ban by the exchange, which would stop all other calls": (
         f"POST {API}/egress/lift", "cafctl egress lift"),
@@ -83,8 +86,8 @@ def backups() -> Iterator[Call]:
     yield Call(post("backup/read?id=$id&offset=0"), [take], is_per_item=True)
     yield Call(save, is_per_item=True, is_always_shown=True)
     yield Call(Step("cafctl backup inspect $new.backup"), [save], is_per_item=True, is_slow=True)
-    yield Call(Step("cafctl backup restore $new.backup --state $new --config $first.yaml --name $first"), [save],
-               is_per_item=True, is_slow=True, is_always_shown=True)
+    yield Call(Step("cafctl backup restore $new.backup --state $new --config $first.yaml --name $first $cluster"),
+               [save], is_per_item=True, is_slow=True, is_always_shown=True)
 
 
 def at_gateway(method: str, /, before: Iterable[Step] = (), after: Iterable[Step] = (), is_per_item: bool = False,
@@ -120,7 +123,6 @@ def gateway_changes() -> Iterator[Call]:
     yield at_gateway("order.cancel", [place], id="$new")
     yield at_gateway("order.cancel_all", [place], instrument="$perpetual")
     yield at_gateway("state.save", value="$new")
-    yield at_gateway("account.set_leverage", instrument="$perpetual", leverage="10")
     runner, offer = Step("gateway login", key="program", standby=True), Step("gateway program.offer", version="1")
     exited, close = Step("gateway program.exited", copy="$new", how="exit code 0", success=True), Step("gateway close")
     yield Call(offer, [runner], [close])
@@ -158,7 +160,6 @@ def client_changes() -> Iterator[Call]:
                         stop_loss="$price", take_profit="90000"),
                    after=[Step(f"{client} cancel", id=f"$new-{ending}") for ending in ("tp", "sl")])
         yield Call(Step(f"{client} save", state="$new"))
-        yield Call(Step(f"{client} set_leverage", instrument="$perpetual", leverage="10"))
 
 
 def lasting_subscriptions() -> Iterator[Call]:
@@ -187,14 +188,13 @@ def trading_changes() -> Iterator[Call]:
     halt, resume = post("halt", key="visitor"), post("resume", key="visitor")
     yield from both(halt, "halt --key visitor", after=[resume])
     yield from both(resume, "resume --key visitor", before=[halt])
-    buy = post("orders", connection="$pool", key="visitor", instrument="$perpetual", side="buy", amount="10",
-               type="market")
-    yield from both(post("flatten", key="visitor"), "flatten --key visitor", before=[buy], after=[resume], is_slow=True)
+    buy = [Step("gateway login", key="visitor"),
+           Step("gateway order.place", id="$new", instrument="$perpetual", side="buy", amount="10", type="market"),
+           Step("gateway close")]
+    yield from both(post("flatten", key="visitor"), "flatten --key visitor", before=buy, after=[resume], is_slow=True)
     hold, drop = (post("positions", key="$any_key", instrument="$option", size=size, reason="timed", by="bench")
                   for size in ("1", "0"))
     yield from both(hold, "position set $option 1 --key $any_key --reason timed", after=[drop])
-    yield from both(post("leverage", pool="$pool", instrument="$perpetual", leverage="10"),
-                    "account leverage $perpetual 10 --pool $pool")
 
 
 def operator_changes() -> Iterator[Call]:
@@ -202,7 +202,8 @@ def operator_changes() -> Iterator[Call]:
     link = post("ui/links", read_only=True)
     yield from both(link, "ui --print")
     yield Call(post("ui/session", code="$code"), [link])
-    yield from commands("tls ca create $new --folder $new", "tls cert create tokyo $new", "tls renew $last.pem")
+    yield Call(Step("cafctl tls ca create $new --folder $new"), [Step("fixture make_folder", name="$new")])
+    yield from commands("tls cert create tokyo $new", "tls renew $last.pem")
     yield from both(post("egress/check", target="$proxy"), "egress check $proxy")
     yield from both(post("egress/rotate", target="$proxy"), "egress rotate $proxy")
     drain, undrain = post("egress/drain", target="$proxy", force=True), Step("cafctl egress undrain $proxy")

@@ -93,7 +93,7 @@ class Fixture:
         listed = (await first.get("/api/v1/instruments?limit=10000"))["instruments"]
         self.options = [each["name"] for each in listed if each["kind"] == "option"][-OPTIONS * self.size:]
         for name in (*TRADERS, "busy", "visitor"):
-            await self.create_key(name, may_set_leverage=True)
+            await self.create_key(name)
         await self.create_key("program", exclusive=True, lease_ms=5_000)
         for number in range(KEYS * self.size):
             await self.create_key(f"key-{number}")
@@ -143,7 +143,7 @@ class Fixture:
                 "number": 100 + self._rounds, "option": self._chance.choice(self.options), "perpetual": PERPETUAL,
                 "any_key": f"key-{self._chance.randrange(KEYS * self.size)}", "pool": POOL, "proxy": PROXY,
                 "connection": HOME_CONNECTION if self.is_cluster else POOL, "feed": feed, "first": first, "last": last,
-                "folder": self.folder}
+                "folder": self.folder, "cluster": "--cluster here" if self.is_cluster else ""}
 
     # The table of calls names the methods below as "fixture NAME".
 
@@ -183,6 +183,9 @@ class Fixture:
         gateways = {name: {"gateway": {"port": port}} for name, port in self.nodes.gateway_ports.items()}
         own = {"kind": "Cluster", "nodes": gateways} if is_for_cluster else gateways[self.nodes.first.name]
         pathlib.Path(path).write_text(json.dumps(self.nodes.config | own | {"history": {"keep_days": keep_days}}))
+
+    async def make_folder(self, name: str) -> None:
+        (self.folder / name).mkdir(mode=0o700)
 
     async def kill(self) -> None:
         self.nodes.last.kill()

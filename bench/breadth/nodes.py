@@ -17,6 +17,7 @@ def configuration(exchange_port: int, feeds: int, is_cluster: bool) -> dict[str,
     """The leases are long and the heartbeats rare, since the nodes of both sizes share one machine."""
     config = node_configuration(Plan(busy_host=is_cluster), exchange_port)
     exchange = config["exchanges"][0]
+    exchange["egress"] = "none"
     exchange["rate"]["address"] = {"connections": RATE, "per_second": RATE, "burst": RATE}
     if is_cluster:
         config["cluster"]["heartbeat"] = {"interval": "100ms"}
@@ -24,7 +25,9 @@ def configuration(exchange_port: int, feeds: int, is_cluster: bool) -> dict[str,
     else:
         exchange["connections"] = [{"name": POOL}]
     exchange["connections"].append({"name": FEED, "count": feeds, "auth": {"method": "none"}})
-    config["egress"] = {"proxies": [{"id": PROXY, "type": "direct", "source_address": "127.0.0.2", "group": "spares"}]}
+    exchange["connections"].append({"name": "proxied", "auth": {"method": "none"}, "egress": "spares"})
+    config["egress"] = {"proxies": [{"id": name, "type": "direct", "source_address": address, "group": "spares"}
+                                    for name, address in ((PROXY, "127.0.0.2"), ("other", "127.0.0.3"))]}
     return config
 
 
@@ -50,8 +53,8 @@ class Nodes:
             config.write_text(json.dumps(self.config | {"gateway": {"port": self.gateway_ports[each.name]}}))
             words = members.flags_of(each) if is_cluster else ["--name", each.name]
             flags = dict(zip(words[::2], words[1::2])) | {
-                "--config": config, "--state": state, "--counter": folder / "counters", "--control-port": 0,
-                "--control-socket": socket}
+                "--config": config, "--state": state, "--counter": folder / f"{each.name}-counter",
+                "--control-port": 0, "--control-socket": socket}
             flags.pop("--cluster-preferred", None)  # that node would undo a timed transfer of mastership
             command = [*ENDS_WITH_DRIVER, str(programs / "caf-node"), "--allow-chaos",
                        *(str(word) for pair in flags.items() for word in pair)]
