@@ -131,6 +131,7 @@ SCENARIO("orders of a connection that was taken out of the configuration stay in
   CHECK(ids_in(*answer) == words{"bravo-0", "alpha-0", "bravo-1"});
   CHECK(answer->at("/orders/0/connection") == "bravo");
   CHECK(answer->at("/orders/0/deserted") == "true");
+  CHECK(answer->at("/orders/0/state_text") == "unknown, deserted");
   CHECK(answer->at("/orders/1/deserted") == "false");
   CHECK(answer->at("/connections/1/name") == "bravo");
   CHECK(answer->at("/connections/1/phase") == "removed");

@@ -14,24 +14,19 @@ using state = venues::order_state;
 SCENARIO("the state of an order says what is under way with it") {
   ledger_rig rig;
   const auto alpha = rig.open("alpha", session::phase::closed);
-  const auto text = [&](bool is_deserted = false) {
-    const auto json = api::to_json(control::describe_order("alpha", *alpha->find("bid"), is_deserted));
-    const auto from = json.find(R"("state_text":")") + std::string_view{R"("state_text":")"}.size();
-    return json.substr(from, json.find('"', from) - from);
-  };
+  const auto text = [&rig] { return rig.ask("GET", "/api/v1/orders/bid")->at("/state_text"); };
   const auto label = ledger_rig::place(*alpha, "bid");
   const auto number = alpha->find("bid")->number;
   CHECK(text() == "sent");
   ledger_rig::say(*alpha, label, "77", state::open, 0);
   CHECK(text() == "open");
   SUBCASE("cancelled") {
-    alpha->apply(orders::command::unwanted{number});
+    alpha->apply(orders::command::unwanted{number, {}});
     CHECK(text() == "open, being cancelled");
   }
   SUBCASE("lost") {
     alpha->apply(orders::command::lost{});
     CHECK(text() == "in doubt");
-    CHECK(text(true) == "unknown, deserted");
     ledger_rig::say(*alpha, label, "77", state::cancelled, 0, "cancel_on_disconnect");
     CHECK(text() == "lost, to be placed again");
     const auto again = alpha->apply(orders::command::place_again{number, 3, 6000}).label;

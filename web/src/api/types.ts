@@ -1339,6 +1339,7 @@ export interface Order {
   trigger?: "stop_loss" | "take_profit";
   trigger_by?: "mark" | "last";
   state: "open" | "untriggered" | "triggered" | "filled" | "cancelled" | "rejected" | "unknown";
+  state_text: string;
   price: string;
   amount: string;
   filled: string;
