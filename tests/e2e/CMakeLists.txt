@@ -67,6 +67,8 @@ cafnode_script_test(strategy_ways ${CAFNODE_CLIENT_PYTHON}
 cafnode_script_test(exclusive_keys ${CAFNODE_CLIENT_PYTHON}
   EXTENDED an_old_copy_is_fenced a_saved_value_is_bounded_and_lasts a_flatten_waits_for_a_successor
            a_copy_on_each_side_of_a_partition)
+cafnode_script_test(lost_quota ${CAFNODE_CLIENT_PYTHON})
+set_tests_properties(lost_quota PROPERTIES LABELS "e2e;full" SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 cafnode_script_test(programs ${CAFNODE_CLIENT_PYTHON}
   EXTENDED the_program_follows_the_home a_copy_thaws_after_a_minute the_program_outlives_its_node
            an_unruly_program_is_ended_whole)

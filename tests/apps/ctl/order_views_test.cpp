@@ -10,7 +10,8 @@ using namespace cafnode::ctl;
 SCENARIO("orders are a table, by what their users call them, with those in doubt first") {
   const value orders = json_of(
       R"({"orders":[{"id":"","label":"a.1","order_id":"7","connection":"a","instrument":"I","side":"buy",)"
-      R"("type":"limit","amount":"10","price":"50000","filled":"0","state":"open","state_text":"open","in_doubt":false},)"
+      R"("type":"limit","amount":"10","price":"50000","filled":"0","state":"open",)"
+      R"("state_text":"open","in_doubt":false},)"
       R"({"id":"hedge-7","label":"b.1","order_id":"","connection":"b","instrument":"I","side":"buy","type":"limit",)"
       R"("amount":"10","price":"50000","filled":"0","state":"unknown","state_text":"in doubt","in_doubt":true}],)"
       R"("connections":[{"name":"b","phase":"closed","in_phase_ms":4000},{"name":"b","phase":"closed"}]})");
@@ -30,7 +31,8 @@ SCENARIO("what to do about the orders of a connection that was removed stands be
 SCENARIO("what was open when its connection went down is not said to be open now, and stands first") {
   const auto text = orders_text(
       json_of(
-          R"({"orders":[{"label":"a.1","connection":"a","state":"open","state_text":"open"},{"label":"b.1","connection":"b",)"
+          R"({"orders":[{"label":"a.1","connection":"a","state":"open","state_text":"open"},)"
+              R"({"label":"b.1","connection":"b",)"
           R"("state":"filled","state_text":"filled"},)"
           R"({"label":"b.2","connection":"b","state":"open","state_text":"open"}],)"
           R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
@@ -42,7 +44,8 @@ SCENARIO("what was open when its connection went down is not said to be open now
 SCENARIO("the story of an order is told by time, and what it waits for at the end") {
   const value order = json_of(
       R"({"id":"hedge-7","connection":"a","side":"buy","instrument":"I","type":"limit","amount":"10","price":"100",)"
-      R"("filled":"4","remainder":"6","state":"unknown","state_text":"in doubt","in_doubt":true,"after_loss":"restore","wanted":true,)"
+      R"("filled":"4","remainder":"6","state":"unknown","state_text":"in doubt","in_doubt":true,)"
+      R"("after_loss":"restore","wanted":true,)"
       R"("waits_for":"evidence","note":"","connection_now":{"name":"a","phase":"closed","in_phase_ms":5000},)"
       R"("story":[{"at_ms":1000,"text":"sent: 10 at 99, as a.1"},{"at_ms":null,"text":"changed since then"}],)"
       R"("waiting":"for its cancel"})");
