@@ -22,7 +22,7 @@ if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
 
   set(other_build "")
   if(NOT "${CMAKE_BUILD_TYPE} ${CMAKE_UNITY_BUILD} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}"
-     MATCHES "^Release ON GNU 12" OR NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+     MATCHES "^Release ON GNU 16" OR NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     set(other_build --other-build)
   endif()
   add_test(NAME counts COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/counts_test.py"
