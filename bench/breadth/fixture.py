@@ -6,7 +6,7 @@ import json
 import pathlib
 import random
 import time
-from typing import Any, Awaitable, Callable
+from typing import Any, Awaitable, Callable, Sequence
 
 import cafnode
 from soak_run.cluster import ACCOUNT, HOME_CONNECTION, POOL, NoAnswer, Process
@@ -44,7 +44,7 @@ async def wait_until(what: str, holds: Callable[[], Awaitable[object]]) -> None:
     raise NotMeasured(f"waited {WAIT_SECONDS} s until {what}{trouble}")
 
 
-async def in_batches(requests: list[Callable[[], Awaitable[object]]]) -> None:
+async def in_batches(requests: Sequence[Callable[[], Awaitable[object]]]) -> None:
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
         await asyncio.gather(*(each() for each in requests[first:first + REQUESTS_AT_ONCE]))
 
@@ -181,7 +181,7 @@ class Fixture:
 
     async def write_config(self, path: str, keep_days: int, is_for_cluster: bool = False) -> None:
         gateways = {name: {"gateway": {"port": port}} for name, port in self.nodes.gateway_ports.items()}
-        own = {"kind": "Cluster", "nodes": gateways} if is_for_cluster else gateways[self.nodes.first.name]
+        own: dict[str, Any] = {"kind": "Cluster", "nodes": gateways} if is_for_cluster else gateways[self.nodes.first.name]
         pathlib.Path(path).write_text(json.dumps(self.nodes.config | own | {"history": {"keep_days": keep_days}}))
 
     async def make_folder(self, name: str) -> None:
