@@ -6,6 +6,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND cafnode_options_test -ffold-simple-inlines) # or each std::move of each type is a function
   list(APPEND cafnode_options_test -Wno-misleading-indentation) # in large batches it gives up, with many notes
 endif()
+# The training cannot reach every rare path, so code that it has not run is still optimised for speed.
+if(CAFNODE_PROFILE STREQUAL "generate")
+  set(cafnode_options_hot -fprofile-generate -fprofile-update=prefer-atomic)
+  add_link_options(-fprofile-generate)
+elseif(CAFNODE_PROFILE STREQUAL "use")
+  set(cafnode_options_hot -fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile)
+endif()
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL "Release")
   set(cafnode_has_cold_code ON)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/cold_sources.txt)

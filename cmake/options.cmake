@@ -17,6 +17,7 @@ option(CAFNODE_WERROR "Warnings are errors" OFF)
 cmake_dependent_option(CAFNODE_TESTS "Build the tests" ON
   "PROJECT_IS_TOP_LEVEL;NOT CAFNODE_LIBRARY_ONLY;NOT CAFNODE_CLIENT_ONLY" OFF)
 set(CAFNODE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
+set(CAFNODE_PROFILE "" CACHE STRING "For scripts/package.sh: generate or use a profile of the hot code (GCC only)")
 set(CAFNODE_JOBS "" CACHE STRING "Compilers that run at once; empty for as many as memory and cores allow")
 set(CAFNODE_BATCH_LINES "" CACHE STRING "Lines that are compiled as one unit; empty for as many as memory allows")
 

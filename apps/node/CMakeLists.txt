@@ -30,3 +30,6 @@ cafnode_module(daemon
 
 cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
 cafnode_use_jemalloc(caf-node)
+if(CAFNODE_PROFILE) # the package takes only this program from that build
+  install(TARGETS caf-node RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT profiled_node EXCLUDE_FROM_ALL)
+endif()
