@@ -36,8 +36,12 @@ include(cmake/resources.cmake)
 find_program(CAFNODE_CCACHE ccache)
 if(CAFNODE_CCACHE)
   # Without the folder in the hash, the same source compiled in two build folders or two clones is one cache entry.
+  # Behind a wrapper script ccache does not know GCC, and then takes each clone's precompiled headers for changed.
+  string(TOLOWER "${CMAKE_CXX_COMPILER_ID}" compiler_type)
+  string(REPLACE gnu gcc compiler_type "${compiler_type}")
   set(CMAKE_CXX_COMPILER_LAUNCHER
     "${CMAKE_COMMAND};-E;env;CCACHE_NOHASHDIR=1;CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}"
+    "CCACHE_COMPILERTYPE=${compiler_type}"
     "CCACHE_IGNOREOPTIONS=-fmacro-prefix-map=* --param=ggc-*"
     "CCACHE_SLOPPINESS=pch_defines,time_macros" # as ccache asks for precompiled headers
     "${CAFNODE_CCACHE}")
