@@ -1,5 +1,6 @@
 #include "chaos/judge/signal_rules.hpp"
 
+#include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/labels.hpp"
 
 #include <fmt/format.h>

@@ -1,3 +1,4 @@
+#include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/rules.hpp"
 #include "chaos/strategies/run_evidence.hpp"
 
