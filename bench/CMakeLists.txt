@@ -24,7 +24,7 @@ cafnode_program(caf-bench PRECOMPILED node
           counts_bench.cpp order_round.cpp wire_socket.cpp bare_quorum.cpp loopback_tls.cpp
           gateway_exchange.cpp gateway_nodes.cpp strategy_seat.cpp strategy_bench.cpp launched_nodes.cpp
           exit_strategy.cpp home_lost_bench.cpp chain_cluster.cpp market_maker.cpp scale_bench.cpp
-          venue_cluster.cpp program_lost_bench.cpp
+          venue_cluster.cpp program_lost_bench.cpp idle_node_bench.cpp thread_usage.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology cafnode::sim_wire
        cafnode::client cafnode::bench_parts cafnode::bench_breadth

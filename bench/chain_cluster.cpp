@@ -1,12 +1,12 @@
 #include "bench/chain_cluster.hpp"
 
 #include "bench/contest.hpp"
+#include "bench/thread_usage.hpp"
 
 #include <fmt/format.h>
 
 #include <cmath>
 #include <ctime>
-#include <fstream>
 #include <sstream>
 
 namespace cafnode::bench {
@@ -26,13 +26,9 @@ chaos::script_stage chain_stage(std::size_t instruments, std::uint32_t orders_pe
 }
 
 double trading_thread_seconds(pid_t process) {
-  for (const auto& thread : std::filesystem::directory_iterator{fmt::format("/proc/{}/task", process)}) {
-    std::string name;
-    double used_ns = 0;
-    if (std::ifstream{thread.path() / "comm"} >> name && name == "io.0" &&
-        std::ifstream{thread.path() / "schedstat"} >> used_ns)
-      return used_ns / 1e9;
-  }
+  for (const auto& thread : read_thread_usage(process))
+    if (thread.name == "io.0")
+      return thread.seconds;
   throw std::runtime_error{"not measured: /proc does not have the processor time of a node's trading thread"};
 }
 

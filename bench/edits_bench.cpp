@@ -41,15 +41,6 @@ double edits_in(const chaos::exchange_story& logged) {
   return static_cast<double>(count);
 }
 
-/// CPU time of a node so far.
-double cpu_seconds_of(pool_bed& bed, std::size_t place) {
-  constexpr std::string_view metric = "\nprocess_cpu_seconds_total ";
-  const auto text = chaos::json_caller{bed.stage().address_of(place)}.text("GET", "/metrics");
-  const auto at = text ? text.value().find(metric) : std::string::npos;
-  require(at != std::string::npos, "a node does not say its CPU time");
-  return std::stod(text.value().substr(at + metric.size(), 32));
-}
-
 } // namespace
 
 bench_case edits_case(const std::string& folder) {
@@ -89,24 +80,6 @@ bench_case edits_case(const std::string& folder) {
           {{"per_second", "per_second"}},
           {{"log", "per_second", 0.4, true}},
           control_run{"log", as_rate(stand_in), as_rate(log), run_tolerance}};
-}
-
-bench_case idle_node_case(const std::string& folder) {
-  constexpr auto watched = 10s;
-  const auto stage = three_near_nodes();
-  pool_bed bed{stage, folder};
-  bed.rest(3s);
-  std::vector<double> percents;
-  for (std::size_t place = 0; place < stage.nodes; ++place)
-    percents.push_back(cpu_seconds_of(bed, place));
-  std::this_thread::sleep_for(watched); // the stage would ask the nodes meanwhile
-  for (std::size_t place = 0; place < stage.nodes; ++place)
-    percents[place] = 100 * (cpu_seconds_of(bed, place) - percents[place]) / static_cast<double>(watched.count());
-  return {"idle_node",
-          {{"least_percent", std::ranges::min(percents)}, {"most_percent", std::ranges::max(percents)}},
-          {},
-          {},
-          {{{}, "most_percent", 3.5}}};
 }
 
 } // namespace cafnode::bench

@@ -8,7 +8,4 @@ namespace cafnode::bench {
 /// asked of the master, over HTTP.
 [[nodiscard]] bench_case edits_case(const std::string& folder);
 
-/// The share of a core that each of three nodes with a pool takes at rest.
-[[nodiscard]] bench_case idle_node_case(const std::string& folder);
-
 } // namespace cafnode::bench

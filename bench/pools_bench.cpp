@@ -6,6 +6,7 @@
 #include "bench/edits_bench.hpp"
 #include "bench/flatten_bench.hpp"
 #include "bench/home_lost_bench.hpp"
+#include "bench/idle_node_bench.hpp"
 #include "bench/pool_bed.hpp"
 #include "bench/program_lost_bench.hpp"
 #include "bench/stop_bench.hpp"
