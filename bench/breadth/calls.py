@@ -8,6 +8,7 @@ API = "/api/v1"
 PAGE = "limit=10"  # both sizes fill such a page, so it should cost the same
 ORDER = {"id": "$new", "instrument": "$perpetual", "side": "buy", "amount": "10", "price": "$price"}
 SETTLE = Step("fixture settle")
+ACCOUNT_TURN = Step("fixture await_account_turn")
 
 UNTIMED = {name: reason for reason, names in {
     "It asks no node, so no size bears on it": (
@@ -104,9 +105,10 @@ def gateway_reads() -> Iterator[Call]:
     yield Call(Step("gateway logout"), [login], [close])
     for method in ("lease.renew", "lease.moved", "state.load", "account.balances", "status.subscribe", "rpc.discover"):
         yield at_gateway(method)
-    for method in ("orders.subscribe", "fills", "positions", "account.positions", "account.summary",
-                   "account.subscribe", "instruments"):
+    for method in ("orders.subscribe", "fills", "positions", "account.positions", "instruments"):
         yield at_gateway(method, is_per_item=True)
+    for method in ("account.summary", "account.subscribe"):
+        yield at_gateway(method, [ACCOUNT_TURN], is_per_item=True)
     for kind in ("fills", "orders", "changes", "days"):
         yield at_gateway(f"history.{kind}", limit=10)
     yield at_gateway("order.get", id="$option")
@@ -135,8 +137,9 @@ def client_reads() -> Iterator[Call]:
             ("python", "order", "account", "stats", "candles", "__aenter__", "__aexit__"),
             ("cpp", "get_order", "get_account", "get_stats", "get_candles", "connect", "close")):
         yield from plain(*(f"{client} {name}" for name in ("renew", "wait_for_key", "load", "balances")))
-        yield from plain(*(f"{client} {name}" for name in ("fills", "instruments", "account_positions", account)),
+        yield from plain(*(f"{client} {name}" for name in ("fills", "instruments", "account_positions")),
                          is_per_item=True)
+        yield Call(Step(f"{client} {account}"), [ACCOUNT_TURN], is_per_item=True)
         yield Call(Step(f"{client} {enter}"), after=[Step(f"{client} {leave}")], is_per_item=True)
         yield Call(Step(f"{client} {leave}"), [Step(f"{client} {enter}")], is_per_item=True)
         yield Call(Step(f"{client} {order}", id="$option"))

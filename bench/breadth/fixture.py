@@ -29,6 +29,7 @@ MARK = 60_000
 REQUESTS_AT_ONCE = 30
 WAIT_SECONDS = 30
 POLL_SECONDS = 0.003
+ACCOUNT_VIEW_PAUSE_SECONDS = 0.2
 
 
 async def wait_until(what: str, holds: Callable[[], Awaitable[object]]) -> None:
@@ -181,8 +182,13 @@ class Fixture:
 
     async def write_config(self, path: str, keep_days: int, is_for_cluster: bool = False) -> None:
         gateways = {name: {"gateway": {"port": port}} for name, port in self.nodes.gateway_ports.items()}
-        own: dict[str, Any] = {"kind": "Cluster", "nodes": gateways} if is_for_cluster else gateways[self.nodes.first.name]
+        whole: dict[str, Any] = {"kind": "Cluster", "nodes": gateways}
+        own = whole if is_for_cluster else gateways[self.nodes.first.name]
         pathlib.Path(path).write_text(json.dumps(self.nodes.config | own | {"history": {"keep_days": keep_days}}))
+
+    async def await_account_turn(self) -> None:
+        """A key gets a new view of its account only so often, and the wait for that is no cost of the call."""
+        await asyncio.sleep(ACCOUNT_VIEW_PAUSE_SECONDS)
 
     async def make_folder(self, name: str) -> None:
         (self.folder / name).mkdir(mode=0o700)
