@@ -166,7 +166,7 @@ exit_code show_status(const options& chosen) {
       if (const answer config = client{chosen.where, std::chrono::milliseconds{700}}.get("/api/v1/cluster/config"))
         text += config_drift_lines(config.value(), how);
     }
-    if (const answer strategies = node.get("/api/v1/strategies"))
+    if (const answer strategies = node.get("/api/v1/strategies?uncertain=true"))
       if (const auto lines = uncertain_lines(strategies.value(), how); !lines.empty())
         text += "\n" + lines;
     return sight{std::move(text), code};

@@ -177,7 +177,7 @@ exit_code list_keys(const options& chosen) {
 
 exit_code show_key(const options& chosen, const std::string& name) {
   const auto get_key = [name = base::to_lower(name)](const client& node) -> answer {
-    auto said = node.get("/api/v1/strategies");
+    auto said = node.get("/api/v1/strategies?key=" + percent_encoded(name));
     if (!said)
       return said;
     for (const auto key : received<api::strategies>{said.value()}.keys())
@@ -208,7 +208,10 @@ exit_code change_limits(const options& chosen, const rule_scope& scope, const li
   const auto code = tell_change(
       chosen, said, fmt::format("the limits of {} are {}\n\n", scope_name(scope), clears ? "cleared" : "set"));
   if (said && !chosen.as_json) // so that a slip of the unit is seen
-    static_cast<void>(list_limits(chosen));
+    static_cast<void>(show_route(
+        chosen,
+        fmt::format("/api/v1/strategies?key={}&pool={}", percent_encoded(scope.key), percent_encoded(scope.pool)),
+        limits_text));
   return code;
 }
 

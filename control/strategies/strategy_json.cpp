@@ -44,7 +44,7 @@ std::vector<orders::key_position> all_positions(const node_views& views) {
   return all;
 }
 
-usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
+usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules, const scope_choice& is_chosen) {
   usage_by_scope usage;
   for (const auto& holder : order_holders(views)) {
     if (!holder.orders)
@@ -57,15 +57,16 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
     const bool is_shown = is_listed || !views.pools; // on a single node, each connection stands for a pool
     holder.orders->read([&](const orders::ledger& book) {
       for (const auto& [key, rows] : book.exposures().by_key())
-        for (const auto& [instrument, row] : rows)
-          if (!row.is_empty() && (is_shown || !key.empty()))
-            usage[key.empty() ? scope : risk::key_scope(key)][{instrument, pool}] += row;
+        if (const auto owner = key.empty() ? scope : risk::key_scope(key); is_chosen(owner))
+          for (const auto& [instrument, row] : rows)
+            if (!row.is_empty() && (is_shown || !key.empty()))
+              usage[owner][{instrument, pool}] += row;
     });
   }
   for (const auto& [scope, limits] : rules.limits())
     usage[scope];
   const auto is_wanted = [&](const std::string& scope) {
-    return !views.pools || usage.contains(scope) || !risk::key_in(scope).empty();
+    return is_chosen(scope) && (!views.pools || usage.contains(scope) || !risk::key_in(scope).empty());
   };
   for (const auto& [name, row] : rules.positions().rows())
     if (is_wanted(row.scope) && !row.is_certain)
@@ -119,18 +120,42 @@ orders::exposure in_account(const pool_usage& usage, const pool_accounts& accoun
   return sum;
 }
 
-/// A bare number for one instrument counts in that instrument's own unit.
-std::string unit_shown(const node_views& views, const std::string& instrument, const risk::instrument_limits& limits,
-                       const risk::measure& measure) {
-  const auto& unit = limits.*measure.unit;
-  if (unit.currency.empty() && !instrument.empty() && limits.*measure.number && views.instruments)
+using instrument_tables = std::vector<std::shared_ptr<const orders::instrument_table>>;
+
+/// This walks through all connections, so a list calls it once for all its rows.
+instrument_tables tables_of_exchanges(const node_views& views) {
+  instrument_tables tables;
+  if (views.instruments)
     for (const auto& [exchange, book] : views.instruments())
-      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
-        return risk::unit_text(risk::unit_of(*table->find(instrument), measure));
+      if (auto table = book->table())
+        tables.push_back(std::move(table));
+  return tables;
+}
+
+std::optional<base::numeric> position_limit_in(const instrument_tables& tables, const risk::rule_book& rules,
+                                               const std::string& scope, const std::string& instrument) {
+  const auto* limits = risk::entry_of(rules.limits(), scope);
+  const auto* unit = limits != nullptr ? limits->units_of(instrument)[risk::position_measure.place] : nullptr;
+  risk::reserve limit{.scope = scope, .instrument = instrument};
+  if (unit != nullptr && unit->is_stated())
+    for (const auto& table : tables)
+      if (const auto* listed = table->find(instrument))
+        limit.unit_size = listed->unit_size;
+  return risk::limit_of(rules, limit);
+}
+
+/// A bare number for one instrument counts in that instrument's own unit.
+std::string unit_shown(const instrument_tables& tables, const std::string& instrument,
+                       const risk::instrument_limits& limits, const risk::measure& measure) {
+  const auto& unit = limits.*measure.unit;
+  if (unit.currency.empty() && !instrument.empty() && limits.*measure.number)
+    for (const auto& table : tables)
+      if (const auto* listed = table->find(instrument))
+        return risk::unit_text(risk::unit_of(*listed, measure));
   return risk::unit_text(unit);
 }
 
-api::limited describe_scope(const node_views& views, const std::string& scope, const risk::rule_book& rules,
+api::limited describe_scope(const instrument_tables& tables, const std::string& scope, const risk::rule_book& rules,
                             const pool_usage& usage, const pool_accounts& accounts) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
@@ -142,16 +167,16 @@ api::limited describe_scope(const node_views& views, const std::string& scope, c
                     .max_value = row.value,
                     .collar_percent = row.collar,
                     .max_position = row.position,
-                    .amount_unit = api::unless_empty(unit_shown(views, instrument, row, risk::amount_measure)),
-                    .value_unit = api::unless_empty(unit_shown(views, instrument, row, risk::value_measure)),
-                    .position_unit = api::unless_empty(unit_shown(views, instrument, row, risk::position_measure))});
+                    .amount_unit = api::unless_empty(unit_shown(tables, instrument, row, risk::amount_measure)),
+                    .value_unit = api::unless_empty(unit_shown(tables, instrument, row, risk::value_measure)),
+                    .position_unit = api::unless_empty(unit_shown(tables, instrument, row, risk::position_measure))});
   api::list<api::usage> usage_rows;
   for (const auto& [where, row] : usage) {
     const auto& [instrument, pool] = where;
     const auto* entry = rules.positions().find(scope, pool, instrument);
     const auto held = in_account(usage, accounts, instrument, pool);
     const auto worst = std::max(held.at_worst(venues::side::buy), held.at_worst(venues::side::sell));
-    const auto limit = position_limit_of(views, rules, scope, instrument);
+    const auto limit = position_limit_in(tables, rules, scope, instrument);
     const auto percent_of = [worst](base::numeric most) {
       return multiply_divide(worst, base::numeric::whole(100), most, base::rounding::toward_zero).whole_part();
     };
@@ -257,14 +282,7 @@ std::string_view state_of(const risk::rule_book& rules, const std::string& key, 
 
 std::optional<base::numeric> position_limit_of(const node_views& views, const risk::rule_book& rules,
                                                const std::string& scope, const std::string& instrument) {
-  const auto* limits = risk::entry_of(rules.limits(), scope);
-  const auto* unit = limits != nullptr ? limits->units_of(instrument)[risk::position_measure.place] : nullptr;
-  risk::reserve limit{.scope = scope, .instrument = instrument};
-  if (unit != nullptr && unit->is_stated() && views.instruments)
-    for (const auto& [exchange, book] : views.instruments())
-      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
-        limit.unit_size = table->find(instrument)->unit_size;
-  return risk::limit_of(rules, limit);
+  return position_limit_in(tables_of_exchanges(views), rules, scope, instrument);
 }
 
 halt_lists describe_halts(const node_views& views) {
@@ -283,25 +301,31 @@ halt_lists describe_halts(const node_views& views) {
   return lists;
 }
 
-std::string strategies_json(const node_views& views) {
+std::string strategies_json(const node_views& views, const scope_choice& is_chosen) {
+  const scope_choice is_listed = is_chosen ? is_chosen : [](const std::string&) { return true; };
   const auto rules = views.risk->rules();
-  auto usage = usage_of(views, *rules);
+  auto usage = usage_of(views, *rules, is_listed);
+  const auto tables = tables_of_exchanges(views);
+  const auto accounts = accounts_of_pools(views);
+  std::vector<const risk::strategy_key*> listed;
+  for (const auto& [name, key] : rules->keys())
+    if (is_listed(risk::key_scope(name)))
+      listed.push_back(&key);
   std::map<std::string, std::size_t> open_orders;
-  if (const auto stream = views.risk->stream())
-    for (const auto& each : stream->snapshot({}).orders)
+  if (const auto stream = views.risk->stream(); stream && !listed.empty())
+    for (const auto& each : stream->snapshot(listed.size() == 1 ? listed.front()->name : "").orders)
       ++open_orders[each.key];
 
   api::list<api::strategy_key> keys;
-  const auto accounts = accounts_of_pools(views);
-  for (const auto& [name, key] : rules->keys()) {
-    const auto scope = risk::key_scope(name);
-    keys.add(
-        describe_key(key, *rules, describe_scope(views, scope, *rules, usage[scope], accounts), open_orders[name]));
+  for (const auto* key : listed) {
+    const auto scope = risk::key_scope(key->name);
+    keys.add(describe_key(*key, *rules, describe_scope(tables, scope, *rules, usage[scope], accounts),
+                          open_orders[key->name]));
   }
   api::list<api::limited> pools;
   for (const auto& [scope, rows] : usage)
-    if (scope.starts_with(risk::pool_prefix))
-      pools.add(describe_scope(views, scope, *rules, rows, accounts));
+    if (scope.starts_with(risk::pool_prefix) && is_listed(scope))
+      pools.add(describe_scope(tables, scope, *rules, rows, accounts));
   const auto [halts, restrictions] = describe_halts(views);
   return api::to_json(api::strategies{.keys = keys, .pools = pools, .halts = halts, .restrictions = restrictions});
 }

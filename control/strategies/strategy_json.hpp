@@ -4,6 +4,7 @@
 #include "control/node_views.hpp"
 #include "runtime/base/numeric.hpp"
 
+#include <functional>
 #include <string>
 
 namespace cafnode::risk {
@@ -17,8 +18,11 @@ struct halt;
 struct restriction;
 } // namespace api
 
+/// Chooses keys and pools by their scope, such as "key:maker". Empty: all are chosen.
+using scope_choice = std::function<bool(const std::string& scope)>;
+
 /// Keys, sessions, limits with their use, and halts. Never a secret.
-[[nodiscard]] std::string strategies_json(const node_views& views);
+[[nodiscard]] std::string strategies_json(const node_views& views, const scope_choice& is_chosen = {});
 
 [[nodiscard]] std::string programs_json(const risk::rule_book& rules);
 

@@ -9,6 +9,7 @@
 #include "control/generated/queries.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/pools/pool_orders.hpp"
+#include "control/request_reader.hpp"
 #include "control/strategies/rule_effects.hpp"
 #include "control/strategies/rule_requests.hpp"
 #include "control/strategies/strategy_json.hpp"
@@ -17,6 +18,8 @@
 #include "trading/strategy_service.hpp"
 
 #include <fmt/ranges.h>
+
+#include <set>
 
 namespace cafnode::control {
 
@@ -333,7 +336,21 @@ std::string flatten_json(const risk::command::flatten& wanted, const trading::fl
 void get_strategies(api_call& call) {
   if (const auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here())
     return call.fail(*fault);
-  call.answer(strategies_json(call.views));
+  const auto key = read_text(call.request, api::get_strategies::key, text_kind::connection);
+  const auto pool = read_text(call.request, api::get_strategies::pool, text_kind::connection);
+  if (!key || !pool)
+    return call.fail(key ? pool.fault() : key.fault());
+  const bool names_any = !key.value().empty() || !pool.value().empty();
+  const std::set named{risk::key_scope(key.value()), risk::pool_scope(pool.value())};
+  const bool wants_uncertain = has_flag(call.request, api::get_strategies::uncertain);
+  const auto rules = call.views.risk->rules();
+  std::set<std::string> uncertain;
+  for (const auto& [name, row] : rules->positions().rows())
+    if (!row.is_certain)
+      uncertain.insert(row.scope);
+  call.answer(strategies_json(call.views, [&](const std::string& scope) {
+    return (!names_any || named.contains(scope)) && (!wants_uncertain || uncertain.contains(scope));
+  }));
 }
 
 void post_key(api_call& call) {

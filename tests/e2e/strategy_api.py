@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import json
 import os
+import re
 import ssl
 import subprocess
 import sys
@@ -132,6 +133,15 @@ async def limits_stop_orders_and_edits(binaries):
         says(nodes, TOKYO, "event tail --kind limits_changed", "collar off")
         nodes.ctl("limit set --pool quotes --max-value 40")
         await bot.refused("limit_value", "order.place", **BUY | {"amount": 50})
+        nodes.key("other")
+        for query, wanted in (("", ["bot", "other", "quotes"]), ("key=BOT", ["bot"]), ("pool=quotes", ["quotes"]),
+                              ("key=other&pool=quotes", ["other", "quotes"]), ("key=none", []), ("uncertain=true", [])):
+            listed = json.loads(nodes.call(TOKYO, "GET", f"/api/v1/strategies?{query}")[1])
+            expect([each["name"] for each in listed["keys"] + listed["pools"]] == wanted, f"?{query} lists {listed}")
+        for key, open_orders in (("bot", 1), ("other", 0)):
+            expect(nodes.ctl(f"key show {key}")["open_orders"] == open_orders, f"{key} counts its own orders")
+        shown = nodes.ask(TOKYO, *"limit set --key other --max-rate 7".split())[1]
+        expect(re.search(r"key other .* 7", shown) and "key bot" not in shown, f"limit set shows its own key: {shown}")
         ends_with(nodes, TOKYO, f"order place quotes buy 50 {BTC} --price 50000", 1, "allows 40")
         nodes.ctl("limit set --key bot --max-rate 1")
         outcomes = [await bot.ask("order.edit", {"id": "a", "amount": 40, "price": 50_001 + each}) for each in range(4)]

@@ -295,6 +295,8 @@ NO_GATEWAY = "The status is 501 if the gateway is turned off."
 AREA = Area("Strategies and limits", (
     Route("GET /api/v1/strategies", "read", "get_strategies",
           "Lists the keys and pools with their limits and usage, and the halts.", {200: STRATEGIES},
+          query=(optional("key", TEXT, "lists only this key"), optional("pool", TEXT, "lists only this pool"),
+                 optional("uncertain", BOOLEAN, "lists only the keys and pools that have an uncertain position")),
           notes="See [Keys, limits and halts](../guides/risk.md). The status is 503 `behind` while this node's copy "
                 "of the pools is not current."),
     Route("POST /api/v1/keys", "trade", "post_key", "Creates a key for a strategy.", {200: NEW_KEY},
