@@ -1,3 +1,4 @@
+#include "actors/orders/trading_thread.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
 #include "control/generated/orders.hpp"
@@ -133,15 +134,27 @@ api::order_connection describe_phase(const order_holder& of, base::moment now) {
           .in_phase_ms = (now.steady - view.since.steady) / std::chrono::milliseconds{1}};
 }
 
+/// Most connections only read market data. Asking each of them would take a trip to the trading thread.
+std::vector<const order_holder*> holders_with_orders(const std::vector<order_holder>& holders) {
+  return orders::on_trading_thread([&holders] {
+    std::vector<const order_holder*> found;
+    for (const auto& holder : holders)
+      if (holder.orders && (!holder.orders->book().live().empty() || holder.orders->book().ended().size() != 0))
+        found.push_back(&holder);
+    return found;
+  });
+}
+
 /// Gathers one page: what is not over of all connections, then what is, as far as there is room.
 class order_page {
 public:
   order_page(const order_filter& filter, std::int64_t life_ms) : filter_{filter}, here_{life_ms, false, {}, 0} {}
 
   void fill(const std::vector<order_holder>& holders) {
+    const auto trading = holders_with_orders(holders);
     for (const bool is_over : {false, true})
-      for (const auto& holder : holders)
-        if (is_ahead(is_over, holder) && !add(is_over, holder)) {
+      for (const auto* holder : trading)
+        if (is_ahead(is_over, *holder) && !add(is_over, *holder)) {
           next_ = here_.text();
           return;
         }
@@ -186,8 +199,6 @@ private:
   /// False once the page is full.
   bool add(bool is_over, const order_holder& holder) {
     const auto& kept = holder.orders;
-    if (!kept)
-      return true;
     const bool goes_on =
         filter_.after && filter_.after->is_over == is_over && filter_.after->connection == holder.place;
     here_.is_over = is_over;

@@ -29,14 +29,13 @@ SCENARIO("what to do about the orders of a connection that was removed stands be
 }
 
 SCENARIO("what was open when its connection went down is not said to be open now, and stands first") {
-  const auto text = orders_text(
-      json_of(
-          R"({"orders":[{"label":"a.1","connection":"a","state":"open","state_text":"open"},)"
-              R"({"label":"b.1","connection":"b",)"
-          R"("state":"filled","state_text":"filled"},)"
-          R"({"label":"b.2","connection":"b","state":"open","state_text":"open"}],)"
-          R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
-      {});
+  const auto text =
+      orders_text(json_of(R"({"orders":[{"label":"a.1","connection":"a","state":"open","state_text":"open"},)"
+                          R"({"label":"b.1","connection":"b",)"
+                          R"("state":"filled","state_text":"filled"},)"
+                          R"({"label":"b.2","connection":"b","state":"open","state_text":"open"}],)"
+                          R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
+                  {});
   CHECK(text.find("open when last known\n") < text.find("a.1"));
   CHECK(text.find("filled\n") != std::string::npos);
 }
