@@ -14,6 +14,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <ranges>
 
 namespace cafnode::trading {
@@ -35,12 +36,15 @@ bool is_of_reduce_only_order(const orders::order_records& records, const orders:
 }
 
 void add_liquidation_prices(std::vector<risk::scope_view>& scopes, const risk::exchange_account& account) {
+  std::map<std::string_view, base::numeric> prices; // by instrument
+  for (const auto& position : account.report.positions)
+    if (!position.liquidation_price.is_zero())
+      prices[position.instrument] = position.liquidation_price;
   for (auto& scope : scopes)
     for (auto& row : scope.positions)
-      for (const auto& each : account.report.positions)
-        if (row.account == account.name && row.instrument == each.instrument && !row.size.is_zero() &&
-            !each.liquidation_price.is_zero())
-          row.liquidation_price = each.liquidation_price;
+      if (const auto price = prices.find(row.instrument);
+          price != prices.end() && row.account == account.name && !row.size.is_zero())
+        row.liquidation_price = price->second;
 }
 
 /// A report lacks the futures that the account does not hold. Where a pool still counts one, that has to show.
