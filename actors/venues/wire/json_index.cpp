@@ -246,9 +246,12 @@ std::span<const std::uint32_t> structure_index::build(std::string_view text, con
     why = simdjson::error_message(simdjson::CAPACITY);
     return {};
   }
-  if (offsets_.size() < text.size() + block_bytes)
-    offsets_.resize(text.size() + block_bytes);
-  auto* const first = offsets_.data();
+  if (offsets_room_ < text.size() + block_bytes) {
+    const auto room = std::bit_ceil(text.size() + block_bytes);
+    offsets_ = std::make_unique_for_overwrite<std::uint32_t[]>(room); // NOLINT(modernize-avoid-c-arrays)
+    offsets_room_ = room;
+  }
+  auto* const first = offsets_.get();
   const auto scanned = uses_avx2_ ? scan_with_avx2(text, first) : scan_blocks<portable_steps>(text, first);
   has_escapes_ = scanned.has_escapes();
   const auto fault = scanned.end() == first ? simdjson::EMPTY : scanned.fault(text);

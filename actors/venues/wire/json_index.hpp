@@ -2,9 +2,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string_view>
-#include <vector>
 
 namespace cafnode::venues::json {
 
@@ -27,7 +27,9 @@ public:
   [[nodiscard]] bool has_escapes() const noexcept { return has_escapes_; }
 
 private:
-  std::vector<std::uint32_t> offsets_;
+  // It has room for the worst case. Filling that with zeros would make pages resident that no text needs.
+  std::unique_ptr<std::uint32_t[]> offsets_; // NOLINT(modernize-avoid-c-arrays)
+  std::size_t offsets_room_ = 0;
   bool uses_avx2_;
   bool has_escapes_ = false;
 };
