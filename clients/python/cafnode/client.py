@@ -21,6 +21,7 @@ from .session import Session
 
 Channel = Literal["ticker", "book", "trades", "stats", "candles"]
 EXPONENT_MAX = 100  # beyond it a number is not written out; up to it the node judges
+EXACT = Context(prec=MAX_PREC)  # The default context would round at 28 digits, and a node takes 36.
 RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
 SLOW_HANDLER_SECONDS = 0.5  # after a longer one, what the inbox holds may be outdated by what is still unread
@@ -35,8 +36,7 @@ def digits_of(number: Number | None) -> str | None:
         value = Decimal(str(number))
         if value and abs(value.adjusted()) > EXPONENT_MAX:
             raise ValueError(f"{value:.3e} does not fit: a number has at most 18 places, and is below 10^18")
-        # The default context would round at 28 digits, and a node takes 36.
-        return format(value.normalize(Context(prec=MAX_PREC)), "f")
+        return format(value.normalize(EXACT), "f")
     except InvalidOperation:
         raise ValueError(f"{number!r} is not a number") from None
 
