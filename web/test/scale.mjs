@@ -2,9 +2,9 @@
 //
 //   node test/scale.mjs [MINUTES]      a measurement of that length; without it, a test of one minute
 import assert from "node:assert/strict";
-import {spawn, spawnSync} from "node:child_process";
+import {spawn} from "node:child_process";
 import {once} from "node:events";
-import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from "node:fs";
+import {mkdtempSync, readFileSync, rmSync, writeFileSync} from "node:fs";
 import {Agent, request} from "node:http";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
@@ -32,14 +32,13 @@ function start(program, words, stdout = "ignore") {
   return children.at(-1);
 }
 
-// An operator's browser does not share its cores with fifteen nodes. It has a session of its own, and between sessions
-// Linux heeds only the niceness of their autogroups. The nodes yield once their orders are open, which needs the cores.
-// The simulator does not yield: it answers the heartbeats of all nodes, so one node's share is too little.
-async function yieldToBrowser() {
-  const nodes = children.slice(1);
-  for (const path of nodes.map(({pid}) => `/proc/${pid}/autogroup`).filter(existsSync)) {
-    // Without root, Linux takes only ten such writes a second.
-    await eventually(`${path} is set`, () => spawnSync("sh", ["-c", `echo 19 >${path}`]).status === 0);
+/** An operator's browser does not share its cores with fifteen nodes, so they stand still for that moment. */
+async function withOwnCores(work) {
+  children.forEach((child) => child.kill("SIGSTOP"));
+  try {
+    return await work();
+  } finally {
+    children.forEach((child) => child.kill("SIGCONT"));
   }
 }
 
@@ -148,22 +147,20 @@ async function startCluster() {
 }
 
 /** From the click until the next frame after the page has changed. */
-function timeClick(page, selector) {
-  return page
-    .locator(selector)
-    .first()
-    .evaluate(
-      (element) =>
-        new Promise((resolve) => {
-          const began = performance.now();
-          addEventListener(
-            "hashchange",
-            () => requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began))),
-            {once: true},
-          );
-          element.click();
-        }),
-    );
+async function timeClick(page, selector) {
+  const target = page.locator(selector).first();
+  await target.waitFor();
+  const click = (element) =>
+    new Promise((resolve) => {
+      const began = performance.now();
+      addEventListener(
+        "hashchange",
+        () => requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began))),
+        {once: true},
+      );
+      element.click();
+    });
+  return withOwnCores(() => target.evaluate(click));
 }
 
 // What to click, and what then has to appear.
@@ -188,9 +185,6 @@ async function metricsOf(devtools) {
   return (wanted) => metrics.find(({name}) => name === wanted).value;
 }
 
-/** The processor time of the page's thread so far. */
-const workMs = async (devtools) => 1000 * (await metricsOf(devtools))("TaskDuration");
-
 const quantile = (times, part) => Math.round([...times].sort((a, b) => a - b)[Math.floor(part * (times.length - 1))]);
 
 async function footprint(devtools) {
@@ -208,20 +202,16 @@ async function footprint(devtools) {
 const browser = await launchBrowser();
 try {
   await startCluster();
-  await yieldToBrowser();
   const {page, faults} = await openTab(browser, (await ask(0, "POST", "ui/links", {})).url);
   page.setDefaultTimeout(120_000);
   await page.getByRole("link", {name: "Orders open 20,000"}).waitFor();
   await screenshot(page, "scale");
   const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Performance.enable", {timeDomain: "threadTicks"});
-  const [clicks, costs, footprints] = [[], [], []];
+  await devtools.send("Performance.enable");
+  const [clicks, footprints] = [[], []];
   for (const end = Date.now() + minutes * 60_000; Date.now() < end || footprints.length < 8;) {
     for (const [selector, awaited] of ROUND) {
-      const before = await workMs(devtools);
       clicks.push(await timeClick(page, selector));
-      // Each is more than the click cost: the clock counts the wait for a core, and the thread also follows updates.
-      costs.push(Math.min(clicks.at(-1), (await workMs(devtools)) - before));
       await page.locator(awaited).first().waitFor();
       await page.waitForTimeout(DWELL_MS);
     }
@@ -235,13 +225,13 @@ try {
       p50_ms: quantile(clicks, 0.5),
       p99_ms: quantile(clicks, 0.99),
       max_ms: quantile(clicks, 1),
-      cost_p95_ms: quantile(costs, 0.95),
+      slowest: ROUND[clicks.indexOf(Math.max(...clicks)) % ROUND.length][0],
       warm,
       last,
     }),
   );
   assert.deepEqual(faults, []);
-  assert.ok(quantile(costs, 0.95) <= CLICK_MS_MAX, "clicks are slow");
+  assert.ok(quantile(clicks, 1) <= CLICK_MS_MAX, "clicks are slow");
   assert.ok(
     last.heap_kb <= warm.heap_kb * GROWTH_MAX && last.dom_nodes <= warm.dom_nodes * GROWTH_MAX,
     "the page grows",
