@@ -45,8 +45,9 @@ function(cafnode_add_precompiled target set level)
   endforeach()
   target_compile_options(${target} PRIVATE ${cafnode_options_${level}} -fpch-preprocess) # the last is for ccache
   target_precompile_headers(${target} PRIVATE ${headers})
-  if(CAFNODE_CCACHE) # GCC knows a header of ours by its bytes, so a changed comment must miss the cache
-    set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 ${CMAKE_CXX_COMPILER_LAUNCHER})
+  if(CAFNODE_CCACHE)
+    set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER
+      "${PROJECT_SOURCE_DIR}/cmake/precompile.sh" ${CMAKE_CXX_COMPILER_LAUNCHER})
   endif()
 endfunction()
 
