@@ -28,6 +28,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           dashboard/dashboard_inputs.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
+          accounts/risk_shares.hpp
           failovers/failover.hpp failovers/failover_board.hpp failovers/failover_book.hpp
           failovers/failover_recorder.hpp push/later_changes.hpp push/run_pushes.hpp
           accounts/account_warnings.hpp orders/order_story.hpp strategies/rule_effects.hpp
@@ -60,7 +61,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
-          accounts/account_json.cpp api_value.cpp
+          accounts/account_json.cpp accounts/risk_shares.cpp api_value.cpp
           accounts/account_warnings.cpp orders/order_story.cpp strategies/rule_effects.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
           failovers/failover.cpp failovers/failover_book.cpp failovers/failover_recorder.cpp

@@ -27,6 +27,10 @@ cell figure_cell(received<api::decimal> figure, const char* unknown = "?") {
               .to_string()};
 }
 
+cell permille_cell(auto permille) {
+  return {permille.is_null() ? "-" : fmt::format("{}.{}%", permille.get() / 10, permille.get() % 10)};
+}
+
 column figure_column(const char* title, int importance = essential) {
   return {title, align::right, importance};
 }
@@ -34,7 +38,7 @@ column figure_column(const char* title, int importance = essential) {
 void add_holding(table& to, const std::string& whose, received<api::holding> row) {
   const auto size = text_of(row.size());
   const auto covered = text_of(row.protected_());
-  const bool is_covered = covered != "0" && (size == covered || size == "-" + covered);
+  const bool is_covered = covered != "0" && row.protected_percent().get() >= 100;
   to.add({{whose, tint::bold},
           {text_of(row.pool())},
           {text_of(row.instrument())},
@@ -46,8 +50,9 @@ void add_holding(table& to, const std::string& whose, received<api::holding> row
           is_covered ? cell{"all", tint::good} : cell{covered == "0" ? "none" : covered, tint::warn}});
 }
 
-void add_profit(table& to, const std::string& whose, received<api::profit> profit,
-                received<api::loss_limit> limit = {}) {
+void add_profit(table& to, const std::string& whose, received<api::profit> profit, received<api::holder> holder = {}) {
+  const auto limit = holder.loss_limit();
+  const auto used = holder.loss_percent().is_null() ? "" : fmt::format(", {}% used", holder.loss_percent().get());
   to.add({{whose, tint::bold},
           figure_cell(profit.day()),
           figure_cell(profit.net()),
@@ -55,7 +60,8 @@ void add_profit(table& to, const std::string& whose, received<api::profit> profi
           figure_cell(profit.open()),
           figure_cell(profit.fees()),
           figure_cell(profit.funding()),
-          {is_given(limit.max_loss()) ? loss_limit_text(limit) : "-", limit.reached().get() ? tint::bad : tint::none}});
+          {is_given(limit.max_loss()) ? loss_limit_text(limit) + used : "-",
+           limit.reached().get() ? tint::bad : tint::none}});
 }
 
 std::string margins_text(received<api::accounts> accounts, const look& how) {
@@ -64,7 +70,8 @@ std::string margins_text(received<api::accounts> accounts, const look& how) {
               figure_column("EQUITY"),
               figure_column("AVAILABLE", 50),
               figure_column("INITIAL MARGIN", 60),
-              figure_column("MAINTENANCE")}};
+              figure_column("MAINTENANCE"),
+              figure_column("OF EQUITY", 70)}};
   std::string leverages, troubles;
   for (const auto account : accounts.accounts()) {
     const auto name = text_of(account.name());
@@ -74,7 +81,8 @@ std::string margins_text(received<api::accounts> accounts, const look& how) {
                 figure_cell(of.equity()),
                 figure_cell(of.available()),
                 figure_cell(of.initial_margin(), "-"),
-                figure_cell(of.maintenance_margin(), "-")});
+                figure_cell(of.maintenance_margin(), "-"),
+                permille_cell(of.margin_permille())});
     };
     if (is_given(account.total().currency()))
       add_balance(account.total(), "all, in ");
@@ -161,8 +169,7 @@ std::string accounts_text(received<api::account_overview> accounts, const look& 
   for (const auto& [list, word] : {std::pair{accounts.keys(), "key "}, {accounts.pools(), "pool "}})
     for (const auto each : list) {
       const bool is_exact = std::ranges::none_of(each.positions(), [](auto row) { return row.exact().is_false(); });
-      add_profit(profits, word + text_of(each.name()) + (is_exact ? "" : " (inexact)"), each.profit(),
-                 each.loss_limit());
+      add_profit(profits, word + text_of(each.name()) + (is_exact ? "" : " (inexact)"), each.profit(), each);
       for (const auto row : each.positions())
         if (row.size() != "0" || !row.certain().get()) {
           add_holding(held, word + text_of(each.name()), row);

@@ -1,13 +1,23 @@
 #include "control/accounts/account_json.hpp"
 
+#include "control/accounts/risk_shares.hpp"
 #include "control/generated/accounts.hpp"
 #include "control/generated/strategies.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace cafnode::control {
 
 namespace {
+
+constexpr std::int64_t in_percent = 100, in_permille = 1'000;
+
+/// Rounded down, so that only the whole counts as all of it. A hundred times the whole is the most.
+std::int64_t share_in(base::numeric share, std::int64_t parts) {
+  return product(std::min(share, base::numeric::whole(100)), base::numeric::whole(parts), base::rounding::toward_zero)
+      .whole_part();
+}
 
 api::profit describe_profit(const risk::profit_figures& of) {
   return {
@@ -28,7 +38,10 @@ api::holding describe_holding(const risk::position_view& of) {
           .entry_price = of.entry_price,
           .mark_price = of.mark_price,
           .liquidation_price = of.liquidation_price,
+          .liquidation_permille =
+              api::if_any(liquidation_distance(of.mark_price, of.liquidation_price), share_in, in_permille),
           .protected_ = of.protected_size,
+          .protected_percent = share_in(protected_share(of), in_percent),
           .certain = of.is_certain,
           .cost_known = of.is_cost_known,
           .exact = of.is_exact,
@@ -41,7 +54,8 @@ api::holder describe_holder(const risk::scope_view& of) {
           .positions = api::list_of(of.positions, describe_holding),
           .profit = describe_profit(of.profit),
           .loss_limit = api::if_any(of.limit, describe_loss_limit, of.is_limit_reached),
-          .loss = of.loss};
+          .loss = of.loss,
+          .loss_percent = api::if_any(loss_share(of), share_in, in_percent)};
 }
 
 api::account_balance describe_balance(const venues::balance_report& of) {
@@ -50,7 +64,8 @@ api::account_balance describe_balance(const venues::balance_report& of) {
           .equity = of.equity,
           .available = of.available,
           .initial_margin = of.initial_margin,
-          .maintenance_margin = of.maintenance_margin};
+          .maintenance_margin = of.maintenance_margin,
+          .margin_permille = api::if_any(margin_share(of.maintenance_margin, of.equity), share_in, in_permille)};
 }
 
 api::exchange_position describe_exchange_position(const venues::position_report& of) {

@@ -4,6 +4,7 @@
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/venues/refusal_reason.hpp"
+#include "control/accounts/risk_shares.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/strategies/strategy_json.hpp"
@@ -49,16 +50,13 @@ void add_scope_readings(observe::registry& to, const std::string& scope, const r
                         const std::string& currency) {
   namespace metric = observe::metric;
   put_figure(to, metric::day_profit, {scope, currency}, of.profit.day);
-  if (of.limit && (of.loss || of.is_limit_reached)) {
-    const double used = approximate(of.loss.value_or(base::numeric{})) / approximate(of.limit->amount);
-    put_reading(to, metric::limit_used, {scope, "loss"}, std::max(used, of.is_limit_reached ? 1.0 : 0.0));
-  }
+  put_figure(to, metric::limit_used, {scope, "loss"}, loss_share(of));
   for (const auto& each : of.positions) {
     if (each.size.is_zero())
       continue;
     put_figure(to, metric::position_value, {scope, each.pool, each.instrument, currency}, each.value);
-    put_reading(to, metric::position_unprotected, {scope, each.pool, each.instrument},
-                1 - std::abs(approximate(each.protected_size) / approximate(each.size)));
+    put_figure(to, metric::position_unprotected, {scope, each.pool, each.instrument},
+               base::numeric::whole(1) - protected_share(each));
   }
 }
 
@@ -69,13 +67,14 @@ void add_margin_readings(observe::registry& to, const risk::exchange_account& ac
   for (const auto& each : report.total ? std::vector{*report.total} : report.balances)
     for (const auto& [kind, margin] :
          {std::pair{"initial", each.initial_margin}, std::pair{"maintenance", each.maintenance_margin}})
-      if (const double equity = approximate(each.equity); margin && (equity > 0 || !margin->is_zero()))
+      if (const auto share = margin_share(margin, each.equity);
+          share && (each.equity > base::numeric{} || !share->is_zero()))
         put_reading(to, observe::metric::margin_used, {account.name, each.currency, kind},
-                    equity > 0 ? approximate(*margin) / equity : HUGE_VAL);
+                    *share == base::numeric::most() ? HUGE_VAL : approximate(*share));
   for (const auto& each : report.positions)
-    if (!each.size.is_zero() && !each.liquidation_price.is_zero() && !each.mark_price.is_zero())
-      put_reading(to, observe::metric::liquidation_distance, {account.name, each.instrument},
-                  std::abs(approximate(each.liquidation_price) / approximate(each.mark_price) - 1));
+    if (!each.size.is_zero())
+      put_figure(to, observe::metric::liquidation_distance, {account.name, each.instrument},
+                 liquidation_distance(each.mark_price, each.liquidation_price));
 }
 
 /// Of each key and pool, the instrument that is nearest to its limit.

@@ -11,7 +11,7 @@ cafnode_test(control_tests
           tree/tree_scale_test.cpp tree/tree_view_test.cpp view_json_test.cpp orders/cancel_all_routes_test.cpp
           dashboard/page_logins_test.cpp dashboard/stream_test.cpp dashboard/views_test.cpp
           dashboard/tree_outline_test.cpp failovers/failover_book_test.cpp push/later_changes_test.cpp
-          accounts/account_warnings_test.cpp
+          accounts/account_warnings_test.cpp accounts/risk_shares_test.cpp
   DEPS cafnode::api_structs cafnode::control cafnode::faults cafnode::virtual_time fmt::fmt
   LABELS unit)
 

@@ -30,8 +30,7 @@ const {completeSince, withoutCopies} = await load("pages/event_list");
 const {Playback} = await load("supervision/playback");
 const {outcomeText, restartsOf} = await load("supervision/restarts");
 const {triggerText} = await load("pages/order_terms");
-const {lossPercent, marginPermille, openPositions, positionLimitUse, profitCurve, stopState} =
-  await load("risk/figures");
+const {openPositions, positionLimitUse, profitCurve, stopState} = await load("risk/figures");
 const {orderFlow} = await load("risk/order_flow");
 
 test("a name stays one word of a command", () => {
@@ -229,11 +228,11 @@ test("a position limit shows while nothing uses it", () => {
 
 test("positions without a full stop come first, and a closed one needs none", () => {
   const positions = [
-    ["-10", "10"],
-    ["0", "0"],
-    ["-10", "9.99"],
-    ["5", "0"],
-  ].map(([size, stop]) => ({size, protected: stop}));
+    ["-10", "10", 100],
+    ["0", "0", 100],
+    ["-10", "9.99", 99],
+    ["5", "0", 0],
+  ].map(([size, stop, share]) => ({size, protected: stop, protected_percent: share}));
   assert.deepEqual(
     openPositions([{positions}]).map((each) => stopState(each).of),
     ["stop for 99 %", "no stop", "protected"],
@@ -241,10 +240,6 @@ test("positions without a full stop come first, and a closed one needs none", ()
 });
 
 test("a risk that is not known is never shown as none", () => {
-  const used = (loss, reached) => lossPercent({loss, loss_limit: {max_loss: "200", reached}});
-  assert.deepEqual([used("50"), used("-50"), used(null), used("50", true)], [25, 0, null, 100]);
-  assert.equal(marginPermille({equity: "-1", maintenance_margin: "5"}), 1000);
-  assert.equal(marginPermille({equity: "1", maintenance_margin: null}), null);
   assert.deepEqual(
     [null, "-0.001", "1234.5"].map((each) => signed(money(each, "USDT"))),
     ["–", "0.00", "+1,234.50"],

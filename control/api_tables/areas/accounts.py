@@ -29,7 +29,9 @@ HOLDING = Object(
     Field("entry_price", FIGURE),
     Field("mark_price", FIGURE),
     Field("liquidation_price", FIGURE, "of the account's position, as the exchange states it"),
+    Field("liquidation_permille", OrNull(INTEGER), "how far that price is from the mark price"),
     Field("protected", DECIMAL, "how much of the position has a protective stop-loss at the exchange"),
+    Field("protected_percent", INTEGER, "the same as a share, rounded down"),
     Field("certain", BOOLEAN, "false while the position is [uncertain](../guides/risk.md#positions)"),
     Field("cost_known", BOOLEAN, "false if a part of the position came without a fill"),
     Field("exact", BOOLEAN, "false if a change without a fill was valued at the next known price"),
@@ -42,7 +44,8 @@ HOLDER = Object(
     Field("positions", ListOf(HOLDING)),
     Field("profit", PROFIT, "in the currency of the sums"),
     Field("loss_limit", OrNull(LOSS_LIMIT)),
-    Field("loss", FIGURE, "of the day, in the currency of the limit; a gain is negative. Null without a limit"))
+    Field("loss", FIGURE, "of the day, in the currency of the limit; a gain is negative. Null without a limit"),
+    Field("loss_percent", OrNull(INTEGER), "`loss` as a share of the limit; at least 100 once that is reached"))
 
 BALANCE = Object(
     "account_balance", "What an account holds of one currency, as the exchange states it.",
@@ -51,7 +54,8 @@ BALANCE = Object(
     Field("equity", DECIMAL),
     Field("available", DECIMAL),
     Field("initial_margin", FIGURE, "in use by positions and orders"),
-    Field("maintenance_margin", FIGURE, "liquidation begins when the equity falls below it"))
+    Field("maintenance_margin", FIGURE, "liquidation begins when the equity falls below it"),
+    Field("margin_permille", OrNull(INTEGER), "`maintenance_margin` as a share of `equity`"))
 
 EXCHANGE_POSITION = Object(
     "exchange_position", "A position of a whole account, as the exchange states it.",

@@ -9,6 +9,7 @@ export interface AccountBalance {
   available: string;
   initial_margin: string | null;
   maintenance_margin: string | null;
+  margin_permille: number | null;
 }
 
 export interface AccountOverview extends Accounts {
@@ -938,6 +939,7 @@ export interface Holder {
   profit: Profit;
   loss_limit: LossLimit | null;
   loss: string | null;
+  loss_percent: number | null;
 }
 
 export interface Holding {
@@ -954,7 +956,9 @@ export interface Holding {
   entry_price: string | null;
   mark_price: string | null;
   liquidation_price: string | null;
+  liquidation_permille: number | null;
   protected: string;
+  protected_percent: number;
   certain: boolean;
   cost_known: boolean;
   exact: boolean;

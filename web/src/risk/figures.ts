@@ -1,4 +1,4 @@
-// How the Risk view shows the node's figures, as shares and tones. Pure.
+// How the Risk view orders and colours the node's figures. Pure.
 import type {
   AccountBalance,
   Accounts,
@@ -15,31 +15,18 @@ import type {Tone} from "../parts/badges";
 const GAP_MS = 900_000;
 export const NEAR_LIQUIDATION_PERMILLE = 50;
 
-const magnitude = (figure: string | null): number => Math.abs(Number(figure));
-
-export const hasStop = (position: Holding): boolean => magnitude(position.protected) >= magnitude(position.size);
+export const hasStop = (position: Holding): boolean => position.protected_percent >= 100;
 
 /** Positions without a full stop come first. Prices do not change the order. */
 export function openPositions(holders: Holder[]): Holding[] {
   return holders
-    .flatMap(({positions}) => positions.filter(({size}) => magnitude(size) > 0))
+    .flatMap(({positions}) => positions.filter(({size}) => Number(size) !== 0))
     .sort((a, b) => Number(hasStop(a)) - Number(hasStop(b)));
 }
 
 export function stopState(position: Holding): {of: string; tone: Tone} {
   if (hasStop(position)) return {of: "protected", tone: "good"};
-  const part = magnitude(position.protected) / magnitude(position.size);
-  return {of: part === 0 ? "no stop" : `stop for ${Math.floor(100 * part)} %`, tone: "warn"};
-}
-
-export function liquidationPermille({mark_price: mark, liquidation_price: price}: Holding): number | null {
-  return Number(mark) && Number(price) ? 1000 * Math.abs(Number(price) / Number(mark) - 1) : null;
-}
-
-/** A limit that was reached stays so when the prices recover. */
-export function lossPercent({loss_limit: limit, loss}: Holder): number | null {
-  if (!limit || (loss === null && !limit.reached)) return null;
-  return Math.max(limit.reached ? 100 : 0, Math.floor((100 * Number(loss)) / Number(limit.max_loss)));
+  return {of: Number(position.protected) ? `stop for ${position.protected_percent} %` : "no stop", tone: "warn"};
 }
 
 export function fullestUsage(of: Limited | undefined): Usage | undefined {
@@ -58,12 +45,6 @@ export function positionLimitUse(of: Limited | undefined): {used: number | null;
 /** What is margined on its own: the whole account, or else each currency that it holds or needs. */
 export function marginedBalances({total: whole, balances}: ExchangeAccount): AccountBalance[] {
   return whole ? [whole] : balances.filter((each) => Number(each.equity) || Number(each.maintenance_margin));
-}
-
-/** At 1,000 the exchange liquidates. */
-export function marginPermille({maintenance_margin: margin, equity}: AccountBalance): number | null {
-  if (margin === null) return null;
-  return Number(equity) > 0 ? (1000 * Number(margin)) / Number(equity) : Number(margin) > 0 ? 1000 : 0;
 }
 
 export function toneOfMargin(permille: number | null): Tone | undefined {

@@ -11,17 +11,7 @@ import {Figure} from "../parts/figure";
 import {LinePlot} from "../parts/plot";
 import {useStrategies} from "../strategies/halts";
 import {ALL, toneOfUse} from "../strategies/rules";
-import {
-  fullestUsage,
-  hasStop,
-  highest,
-  lossPercent,
-  marginedBalances,
-  marginPermille,
-  openPositions,
-  profitCurve,
-  toneOfMargin,
-} from "./figures";
+import {fullestUsage, hasStop, highest, marginedBalances, openPositions, profitCurve, toneOfMargin} from "./figures";
 import {orderFlow} from "./order_flow";
 import {OutsidePositions, outsidePositions} from "./outside";
 import {Exposure, Gain, Holders, Margin, Positions} from "./tables";
@@ -40,10 +30,10 @@ function Figures({accounts}: {accounts: AccountOverview}): VNode {
   const outside = outsidePositions(accounts).length;
   const andOutside = outside > 0 ? `+ ${count(outside)} outside` : "";
   const limit = highest([
-    ...[...keysAtRisk, ...pools].map(lossPercent),
+    ...[...keysAtRisk, ...pools].map((each) => each.loss_percent),
     ...[...(head?.keys ?? []), ...(head?.pools ?? [])].map((each) => fullestUsage(each)?.used_percent),
   ]);
-  const margin = highest(accounts.accounts.flatMap(marginedBalances).map(marginPermille));
+  const margin = highest(accounts.accounts.flatMap(marginedBalances).map((each) => each.margin_permille));
   const lacksLoss = [...keysAtRisk, ...pools].some((each) => each.loss_limit && each.loss === null);
   const lacksMargin = accounts.accounts.some((each) => each.trouble || !each.read_ms);
   return (

@@ -14,10 +14,7 @@ import {UseBar} from "../strategies/limits";
 import {ALL, scopeTitle} from "../strategies/rules";
 import {
   fullestUsage,
-  liquidationPermille,
-  lossPercent,
   marginedBalances,
-  marginPermille,
   NEAR_LIQUIDATION_PERMILLE,
   openPositions,
   positionLimitUse,
@@ -77,7 +74,7 @@ export function Exposure({accounts}: Props): VNode {
 }
 
 function Liquidation({of}: {of: Holding}): VNode {
-  const away = liquidationPermille(of);
+  const away = of.liquidation_permille;
   const isNear = away !== null && away < NEAR_LIQUIDATION_PERMILLE;
   return (
     <span class={isNear ? "bad" : undefined}>
@@ -186,7 +183,7 @@ export function Holders({accounts: {keys, pools, currency}}: Props): VNode {
             name: "Loss limit",
             cell: (row) => (
               <UseBar
-                used={lossPercent(row)}
+                used={row.loss_percent}
                 limit={row.loss_limit && `${row.loss_limit.max_loss} ${row.loss_limit.currency}`}
               />
             ),
@@ -239,7 +236,7 @@ export function Margin({accounts: {accounts}}: Props): VNode {
           {
             name: "Of equity",
             kind: "number",
-            cell: (row) => <b class={toneOfMargin(marginPermille(row))}>{percent(marginPermille(row))}</b>,
+            cell: (row) => <b class={toneOfMargin(row.margin_permille)}>{percent(row.margin_permille)}</b>,
           },
           {
             name: "Read",
