@@ -116,6 +116,7 @@ void failover_book::see_master(const std::string& master, const consensus::elect
       seen.active_at = now.steady;
   last_master_ = master;
   master_since_ = now.steady;
+  first_master_at_ = first_master_at_.value_or(now.steady);
 }
 
 std::pair<failover_book::sighting*, failover_lane*> failover_book::open_lane_of(std::string_view connection) {
@@ -132,8 +133,17 @@ void failover_book::see_pool_event(const observe::event& event) {
     return;
   const auto node = event_field<std::string>(event, "node");
   auto [seen, lane] = open_lane_of(event.subject);
+  const bool has_just_started = !first_master_at_ || event.at.steady - *first_master_at_ < written_within;
+  if (event.kind == happened::assigned && has_just_started)
+    assigned_at_start_.insert(event.subject);
   if (event.kind == happened::lost && lane == nullptr) {
+    const bool is_unwatched =
+        has_just_started && !assigned_at_start_.contains(event.subject) && current_of(node, event.at.steady) == nullptr;
     seen = &open(node, event.cause, event.at);
+    if (is_unwatched) {
+      seen->record.is_node_lost = !nodes_[node].is_heard;
+      seen->record.why += fmt::format("; {} has just started, so these times leave out the outage", own_node_);
+    }
     seen->record.is_over = false;
     const auto orders = static_cast<std::uint64_t>(event_field<std::int64_t>(event, "orders")) +
                         event_field<std::uint64_t>(event, "orders");

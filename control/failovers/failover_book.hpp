@@ -8,6 +8,7 @@
 #include <list>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace cafnode::control {
 
@@ -76,7 +77,9 @@ private:
   std::string master_;      // empty: none is known
   std::string last_master_; // that was known
   base::time_point master_since_{};
-  std::list<sighting> sightings_; // oldest first
+  std::optional<base::time_point> first_master_at_;
+  std::set<std::string> assigned_at_start_; // Any other connection was where an earlier run had left it.
+  std::list<sighting> sightings_;           // oldest first
   std::vector<failover> logged_;
 };
 

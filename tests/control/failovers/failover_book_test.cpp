@@ -166,6 +166,24 @@ TEST_CASE_FIXTURE(three_books, "the survivor of three writes what no master has 
   CHECK(failed_nodes() == names{"a", "b"});
 }
 
+TEST_CASE_FIXTURE(three_books, "after all nodes were down, a record says that its times leave that out") {
+  books.clear();
+  start("a", {"a", "b"});
+  elect("a", {"a"}, false);
+  bool is_new = false;
+  SUBCASE("the connection is from before") {}
+  SUBCASE("the connection is new") {
+    tell("connection_assigned", "c");
+    is_new = true;
+  }
+  pass(1s);
+  tell("connection_lost", "c");
+  pass(1min);
+  REQUIRE(failed_nodes() == names{"c"});
+  CHECK(log[0].is_node_lost != is_new);
+  CHECK(log[0].why.ends_with("leave out the outage") != is_new);
+}
+
 TEST_CASE_FIXTURE(three_books, "the next master finishes a record, or says that it was not finished") {
   see({"a", "b"}, "c", member_state::down);
   tell("connection_lost", "c");
