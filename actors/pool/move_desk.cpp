@@ -6,7 +6,6 @@
 
 namespace cafnode::pool {
 
-/// Chooses the node, where none is named.
 namespace {
 
 std::string unfinished_move_text(const move_request& wanted, const connection_row& row, bool has_left) {
@@ -25,8 +24,27 @@ bool returns_home(const pool_tables& tables, const connection_row& row, const st
          there->round_trip_us < here->round_trip_us;
 }
 
+/// The master restores the balance later, so the answer to a move can only announce that.
+std::string balance_text(const pool_picture& picture, const connection_row& moved) {
+  const auto& pool = picture.tables().spec_of(moved);
+  node_selector nodes{picture.tables(), picture.seen, pool};
+  nodes.add(moved.node, -1);
+  const auto *own = nodes.find(moved.node), *best = nodes.best(moved.node);
+  if (!pool.rules.rebalance || own == nullptr || best == nullptr || nodes.crowding(*best) >= nodes.crowding(*own))
+    return {};
+  std::vector<std::string_view> others;
+  for (const auto& [name, row] : picture.tables().connections)
+    if (row.pool == pool.name && row.node == moved.node && row.cause != move_cause::asked && !is_home(pool, row))
+      others.push_back(name);
+  if (others.empty())
+    return {};
+  return fmt::format("; for its balance, the pool will move {} away from there",
+                     others.size() == 1 ? others.front() : "another connection");
+}
+
 } // namespace
 
+/// Chooses the node, where none is named.
 std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
   const auto& name = wanted.connection;
   const auto* row = row_of(at_.tables().connections, name);
@@ -88,9 +106,9 @@ void move_desk::settle() {
     else if (row.node != one.wanted.node)
       one.done(answer_of(request_end::answered, fmt::format("{} has gone to {} instead: {}", name, row.node, row.why)));
     else
-      one.done(as_done(fmt::format("{} is live on {} after {} ms; orders: {}", name, row.node,
+      one.done(as_done(fmt::format("{} is live on {} after {} ms; orders: {}{}", name, row.node,
                                    (at_.now() - one.asked) / std::chrono::milliseconds{1},
-                                   at_.picture.state.ledger(name)->live_count())));
+                                   at_.picture.state.ledger(name)->live_count(), balance_text(at_.picture, row))));
     return true;
   });
 }

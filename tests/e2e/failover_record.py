@@ -109,6 +109,32 @@ def two_of_three_are_lost(nodes):
 
 
 @with_pool
+def all_are_lost(nodes):
+    for name in ALL:
+        nodes.kill(name)
+    *back, gone = ALL
+    nodes.begin(*back)
+    wait_for("the pool is whole", lambda: nodes.is_healthy(back[0]))
+    records = nodes.finished(back[0], 3)
+    expect(f"{gone} was lost" in [each["what"] for each in records], records)
+    expect(all("leave out the outage" in each["why"] for each in records), records)
+
+
+@with_pool
+def a_move_announces_the_move_for_the_balance(nodes):
+    nodes.config("set", "connections.quotes.pool.rebalance=true")
+
+    def places():
+        pool = json.loads(nodes.ask(ALL[0], "pool", "show", "quotes", "-o", "json")[1])
+        return {each["name"]: each["node"] for each in pool["connections"]}
+
+    crowded = places()["quotes-2"]
+    answer = nodes.ask(ALL[0], "conn", "move", "quotes-1", crowded)[1]
+    expect("the pool will move quotes-2" in answer, answer)
+    wait_for("it does", lambda: places()["quotes-2"] not in (crowded, None))
+
+
+@with_pool
 def a_revoked_key_is_named_with_its_remedy(nodes):
     nodes.tell_exchange("DELETE", "/keys/sim-key")
     (cause,) = wait_for("the hook hears why", lambda: alerts(nodes, "exchange_lost"))
@@ -119,4 +145,5 @@ def a_revoked_key_is_named_with_its_remedy(nodes):
 
 if __name__ == "__main__":
     check("failover_record", [a_lost_master_is_recorded_once, a_killed_agent_blames_its_own_node,
-                              two_of_three_are_lost, a_revoked_key_is_named_with_its_remedy])
+                              two_of_three_are_lost, all_are_lost, a_move_announces_the_move_for_the_balance,
+                              a_revoked_key_is_named_with_its_remedy])
