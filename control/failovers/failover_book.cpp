@@ -75,6 +75,7 @@ void failover_book::see_node(const std::string& node, std::uint64_t life_id, clu
     if (seen != nullptr && seen->record.life_id != before.life_id && !master_.empty())
       seen->active_at = now.steady - joined_within;
     seen = &open(node, {}, now);
+    seen->away_since = now.steady;
     seen->record.is_node_lost = seen->is_away = true;
     seen->record.why = "its process has started again";
   }
@@ -209,7 +210,8 @@ bool failover_book::owes(sighting& seen, base::time_point now) const {
   };
   const bool is_unseen_end = seen.has_ended && with_master_for >= written_within && seen.record.number == 0 &&
                              std::ranges::none_of(logged_, is_of_same_life);
-  const bool has_failed = !seen.record.lanes.empty() || (seen.is_away ? with_master_for >= lost_after : seen.has_ended);
+  const auto away_for = now - std::max(seen.away_since, master_since_); // Two short silences are no long one.
+  const bool has_failed = !seen.record.lanes.empty() || (seen.is_away ? away_for >= lost_after : seen.has_ended);
   if (master_ != own_node_ && seen.record.is_over && now - seen.active_at >= joined_within)
     seen.is_left_to_others = true;
   if (is_unseen_end || (master_ == own_node_ && has_failed && !seen.is_left_to_others))

@@ -54,6 +54,7 @@ private:
     base::time_point active_at;     // of its latest news
     std::uint64_t known_number = 0; // the log's latest at its start
     std::vector<std::string> restoring{};
+    base::time_point away_since{};
     bool is_away = false;
     bool has_ended = false; // its process, as far as this node can tell
     bool is_owed = false;

@@ -29,11 +29,11 @@ class Cluster(ground):
                 "apiVersion: caf-node/v1\nkind: Node\ncluster: {lease: 400ms}\ndrain_timeout: 9s\nexchanges: []\n"
                 f"control: {{tokens: {{operate: {self.folder}/token}}}}\ngateway: {{enabled: false}}\n")
 
-    def begin(self, *names):
+    def begin(self, *names, known=3):
         for name in names:
             self.start(name, config=self.folder / f"{name}.yaml", control_port=self.ports[name], cluster_preferred=None)
         for name in names:
-            wait_for(f"{name} knows the cluster", lambda name=name: len(self.status(name).get("nodes", ())) == 3)
+            wait_for(f"{name} knows the cluster", lambda name=name: len(self.status(name).get("nodes", ())) >= known)
         self.wait(names, dict.fromkeys(names, "up"))
 
     def kill(self, name):

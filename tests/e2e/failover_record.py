@@ -113,7 +113,7 @@ def all_are_lost(nodes):
     for name in ALL:
         nodes.kill(name)
     *back, gone = ALL
-    nodes.begin(*back)
+    nodes.begin(*back, known=2)
     wait_for("the pool is whole", lambda: nodes.is_healthy(back[0]))
     records = nodes.finished(back[0], 3)
     expect(f"{gone} was lost" in [each["what"] for each in records], records)

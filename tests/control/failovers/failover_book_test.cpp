@@ -151,6 +151,19 @@ TEST_CASE_FIXTURE(three_books, "a stall before a loss is no part of it") {
   CHECK(log.at(0).at_ms == lost_at);
 }
 
+TEST_CASE_FIXTURE(three_books, "a stall without a master and a stall after it do not add up to a loss") {
+  elect("", {"a"}, false);
+  see({"a"}, "c", member_state::suspect);
+  see({"a"}, "c", member_state::up);
+  elect("a", {"a"}, false);
+  pass(2500ms);
+  see({"a"}, "c", member_state::unreachable);
+  pass(200ms);
+  see({"a"}, "c", member_state::up);
+  pass(1min);
+  CHECK(log.empty());
+}
+
 TEST_CASE_FIXTURE(three_books, "the survivor of three writes what no master has seen") {
   books.erase("a");
   books.erase("b");
