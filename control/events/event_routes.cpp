@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <limits>
 
 namespace cafnode::control {
@@ -41,6 +42,13 @@ reading<event_filter> read_filter(const net::http_request& request) {
   return filter;
 }
 
+/// The newest events of all kinds are known by their numbers, so the older ones need not be read.
+event_filter narrowed(event_filter filter, const observe::event_log& log) {
+  if (const auto last = log.last_seq(); filter.kind.empty() && filter.kept == event_filter::end::newest)
+    filter.since = last - std::min<std::uint64_t>(last, filter.limit);
+  return filter;
+}
+
 } // namespace
 
 void get_events(api_call& call) {
@@ -52,7 +60,8 @@ void get_events(api_call& call) {
       return call.fail(bad_request(fmt::format("there is no kind of event '{}'", kind.substr(0, kind_shown_max)),
                                    fmt::format("the kinds are {}", fmt::join(event_kinds(*call.views.events), ", "))));
   if (!has_flag(call.request, api::get_events::follow))
-    return answer_in_turns(call.views.post, call.reply, events_matching(*call.views.events, filter.value()),
+    return answer_in_turns(call.views.post, call.reply,
+                           events_matching(*call.views.events, narrowed(filter.value(), *call.views.events)),
                            filter.value().since == 0);
   if (!call.followers.add(call.reply, filter.value()))
     call.fail({503, "too_many_followers", "too many follow the events already", "close one, or ask with ?since="});
