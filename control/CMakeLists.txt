@@ -32,6 +32,7 @@ cafnode_module(control COLD PRECOMPILED node
           failovers/failover.hpp failovers/failover_board.hpp failovers/failover_book.hpp
           failovers/failover_recorder.hpp push/later_changes.hpp push/run_pushes.hpp
           accounts/account_warnings.hpp orders/order_story.hpp strategies/rule_effects.hpp
+          strategies/scope_checks.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp
           cluster/node_routes.cpp
@@ -63,6 +64,7 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
           accounts/account_json.cpp accounts/risk_shares.cpp api_value.cpp
           accounts/account_warnings.cpp orders/order_story.cpp strategies/rule_effects.cpp
+          strategies/listing_routes.cpp strategies/scope_checks.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
           failovers/failover.cpp failovers/failover_book.cpp failovers/failover_recorder.cpp
           failovers/failover_routes.cpp push/run_pushes.cpp push/later_changes.cpp

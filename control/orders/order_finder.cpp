@@ -183,4 +183,14 @@ reading<held_order> find_order_in_care(const node_views& views, const std::strin
   return found;
 }
 
+std::vector<const order_holder*> holders_with_orders(const std::vector<order_holder>& holders) {
+  return orders::on_trading_thread([&holders] {
+    std::vector<const order_holder*> found;
+    for (const auto& holder : holders)
+      if (holder.orders && (!holder.orders->book().live().empty() || holder.orders->book().ended().size() != 0))
+        found.push_back(&holder);
+    return found;
+  });
+}
+
 } // namespace cafnode::control

@@ -5,6 +5,7 @@
 #include "control/request_reader.hpp"
 
 #include <string>
+#include <vector>
 
 namespace cafnode::control {
 
@@ -37,5 +38,8 @@ find_order_of_any_key(const node_views& views, const std::string& connection, co
 /// As `find_order`, to change it: somebody has to be there who could do that.
 [[nodiscard]] reading<held_order> find_order_in_care(const node_views& views, const std::string& connection,
                                                      const std::string& name);
+
+/// Most connections only read market data. Asking each of them would take a trip to the trading thread.
+[[nodiscard]] std::vector<const order_holder*> holders_with_orders(const std::vector<order_holder>& holders);
 
 } // namespace cafnode::control

@@ -1,4 +1,3 @@
-#include "actors/orders/trading_thread.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
 #include "control/generated/orders.hpp"
@@ -132,17 +131,6 @@ api::order_connection describe_phase(const order_holder& of, base::moment now) {
   return {.name = of.connection,
           .phase = of.may_be_old ? "cut_off" : session::to_string(view.phase),
           .in_phase_ms = (now.steady - view.since.steady) / std::chrono::milliseconds{1}};
-}
-
-/// Most connections only read market data. Asking each of them would take a trip to the trading thread.
-std::vector<const order_holder*> holders_with_orders(const std::vector<order_holder>& holders) {
-  return orders::on_trading_thread([&holders] {
-    std::vector<const order_holder*> found;
-    for (const auto& holder : holders)
-      if (holder.orders && (!holder.orders->book().live().empty() || holder.orders->book().ended().size() != 0))
-        found.push_back(&holder);
-    return found;
-  });
 }
 
 /// Gathers one page: what is not over of all connections, then what is, as far as there is room.

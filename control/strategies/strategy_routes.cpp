@@ -2,16 +2,15 @@
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/contradictions.hpp"
 #include "actors/risk/risk_board.hpp"
-#include "control/accounts/account_json.hpp"
 #include "control/accounts/account_warnings.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/generated/accounts.hpp"
-#include "control/generated/queries.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "control/strategies/rule_effects.hpp"
 #include "control/strategies/rule_requests.hpp"
+#include "control/strategies/scope_checks.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/net/signing.hpp"
 #include "trading/position_guard.hpp"
@@ -19,50 +18,11 @@
 
 #include <fmt/ranges.h>
 
-#include <set>
-
 namespace cafnode::control {
 
 namespace {
 
 constexpr std::size_t secret_bytes = 24;
-
-api_fault no_rules_here() {
-  return {501, "not_implemented", "this node has no keys, limits or halts", {}};
-}
-
-std::optional<api_fault> why_no_pool(const node_views& views, const std::string& name, bool is_for_key) {
-  for (const auto& each : order_holders(views)) {
-    if (each.pool == name)
-      return std::nullopt;
-    if (each.connection != name)
-      continue;
-    if (!each.pool.empty())
-      return bad_request(fmt::format("{} is a connection of the pool {}", name, each.pool), "name the pool");
-    if (is_for_key && views.pools)
-      return bad_request(
-          fmt::format("{} is a connection of this node's own, and in a cluster strategies trade through pools", name),
-          "`cafctl pool ls` shows them");
-    return std::nullopt;
-  }
-  if (auto behind = not_read_yet(views, name))
-    return behind;
-  return api_fault{404, "not_found", "no pool, and no connection of this node's own, has the name " + name,
-                   "`cafctl pool ls` and `conn ls` show the names"};
-}
-
-std::optional<api_fault> why_no_scope(const node_views& views, const std::string& scope) {
-  const auto rules = views.risk->rules();
-  if (rules->limits().contains(scope) || rules->halts().contains(scope) || scope == risk::all_scope)
-    return std::nullopt;
-  const auto name = scope.substr(scope.find(':') + 1);
-  if (scope.starts_with(risk::pool_prefix))
-    return why_no_pool(views, name, false);
-  if (rules->keys().contains(name))
-    return std::nullopt;
-  return not_read_yet(views, {}).value_or(
-      api_fault{404, "not_found", "no key has the name " + name, "`cafctl key ls` shows them"});
-}
 
 /// Empty: all.
 std::vector<std::string> pools_in_scope(const node_views& views, const std::string& scope) {
@@ -333,26 +293,6 @@ std::string flatten_json(const risk::command::flatten& wanted, const trading::fl
 
 } // namespace
 
-void get_strategies(api_call& call) {
-  if (const auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here())
-    return call.fail(*fault);
-  const auto key = read_text(call.request, api::get_strategies::key, text_kind::connection);
-  const auto pool = read_text(call.request, api::get_strategies::pool, text_kind::connection);
-  if (!key || !pool)
-    return call.fail(key ? pool.fault() : key.fault());
-  const bool names_any = !key.value().empty() || !pool.value().empty();
-  const std::set named{risk::key_scope(key.value()), risk::pool_scope(pool.value())};
-  const bool wants_uncertain = has_flag(call.request, api::get_strategies::uncertain);
-  const auto rules = call.views.risk->rules();
-  std::set<std::string> uncertain;
-  for (const auto& [name, row] : rules->positions().rows())
-    if (!row.is_certain)
-      uncertain.insert(row.scope);
-  call.answer(strategies_json(call.views, [&](const std::string& scope) {
-    return (!names_any || named.contains(scope)) && (!wants_uncertain || uncertain.contains(scope));
-  }));
-}
-
 void post_key(api_call& call) {
   auto read = read_new_key(call.request.body);
   if (!read || !call.actions.strategies)
@@ -396,12 +336,6 @@ void post_clear_saved(api_call& call) {
           call.actions.strategies ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
     return call.fail(*fault);
   change_rules(call, risk::command::clear_value{call.name});
-}
-
-void get_programs(api_call& call) {
-  if (const auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here())
-    return call.fail(*fault);
-  call.answer(programs_json(*call.views.risk->rules()));
 }
 
 void post_limits(api_call& call) {
@@ -488,25 +422,6 @@ void post_position(api_call& call) {
                                              .warnings = warnings});
   };
   change_rules(call, std::move(what), respond);
-}
-
-void get_accounts(api_call& call) {
-  const auto key = read_text(call.request, api::get_accounts::key, text_kind::connection);
-  const auto pool = read_text(call.request, api::get_accounts::pool, text_kind::connection);
-  const auto currency = read_text(call.request, api::get_accounts::currency, text_kind::instrument);
-  for (const auto* each : {&key, &pool, &currency})
-    if (!*each)
-      return call.fail(each->fault());
-  risk::account_query query{key.value(), {}, currency.value()};
-  auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here();
-  if (!fault && !query.key.empty())
-    fault = why_no_scope(call.views, risk::key_scope(query.key));
-  if (!fault && !pool.value().empty())
-    fault = why_no_pool(call.views, query.pools.emplace_back(pool.value()), true);
-  if (fault)
-    return call.fail(*fault);
-  const auto view = call.views.risk->accounts().view(query);
-  call.answer(account_overview_json(view, account_warnings(view, query, waiting_stops(call.views))));
 }
 
 void post_flatten(api_call& call) {
