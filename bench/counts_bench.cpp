@@ -61,23 +61,23 @@ std::vector<span_count> whole_orders(const std::vector<span_count>& spans) {
   return orders;
 }
 
-/// The medians of the last `rounds`: a timer that fires within a span adds its work.
+/// The lower quartiles of the last `rounds`. A timer adds its work to a span, on a slow host to half of them.
 bench_case counted_case(std::vector<span_count> spans, const std::string& name, std::size_t rounds,
                         std::vector<aim> aims) {
   std::erase_if(spans, [&name](const span_count& each) { return each.name != name; });
   require(spans.size() >= rounds + counts_warm_up - 1 && spans.size() <= rounds + counts_warm_up,
           fmt::format("callgrind has counted {} of {} spans of {}", spans.size(), rounds + counts_warm_up, name));
   spans.erase(spans.begin(), spans.end() - static_cast<std::ptrdiff_t>(rounds));
-  const auto median = [&spans](double span_count::*figure) {
+  const auto quartile = [&spans](double span_count::*figure) {
     std::ranges::sort(spans, {}, figure);
-    return spans[spans.size() / 2].*figure;
+    return spans[spans.size() / 4].*figure;
   };
-  figures ours{{"instructions", median(&span_count::instructions)},
-               {"allocations", median(&span_count::allocations)},
-               {"system_calls", median(&span_count::system_calls)},
-               {"clock_reads", median(&span_count::clock_reads)}};
+  figures ours{{"instructions", quartile(&span_count::instructions)},
+               {"allocations", quartile(&span_count::allocations)},
+               {"system_calls", quartile(&span_count::system_calls)},
+               {"clock_reads", quartile(&span_count::clock_reads)}};
   if (name != "whole_order")
-    ours.emplace_back("thread_changes", median(&span_count::thread_changes));
+    ours.emplace_back("thread_changes", quartile(&span_count::thread_changes));
   require(ours.front().second > 0, "callgrind has counted no instructions of " + name);
   return {name, std::move(ours), {}, {}, std::move(aims)};
 }
