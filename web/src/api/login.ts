@@ -5,6 +5,7 @@ export type Scope = CallerScopes["scopes"][number];
 
 const TOKEN_KEY = "caf-node.token";
 const WANTED_VIEW_KEY = "caf-node.wanted-view";
+const LOGIN_TIMEOUT_MS = 25_000; // A link works only once, so a busy node is waited for.
 
 export function token(): string | null {
   return sessionStorage.getItem(TOKEN_KEY);
@@ -56,7 +57,7 @@ export async function redeemLink(): Promise<string | undefined> {
   history.replaceState(null, "", localStorage.getItem(WANTED_VIEW_KEY) ?? "#/map");
   localStorage.removeItem(WANTED_VIEW_KEY);
   try {
-    const answer = await call({method: "POST", path: "/api/v1/ui/session", body: {code}});
+    const answer = await call({method: "POST", path: "/api/v1/ui/session", body: {code}}, LOGIN_TIMEOUT_MS);
     if (answer.error)
       return `This login link has been used or has expired.${token() ? " The earlier login still holds." : ""}`;
     keepToken(String(answer.body.token));
