@@ -88,6 +88,7 @@ void place_orders(gateway_fixture& fixture, std::size_t count) {
   auto marked_ms = gateway_fixture::now_ms();
   for (std::uint64_t number = 1; number <= count; ++number) {
     progress("orders", number, count);
+    fixture.wait_for_rest(); // After the first order that takes seconds, in which a mark price would go stale.
     if (const auto now_ms = gateway_fixture::now_ms(); now_ms > marked_ms + 1'000) { // the key's collar needs it
       fixture.exchange(passer::ours, "ticker").write(gateway_fixture::ticker(marked_ms = now_ms));
       static_cast<void>(marks.read());
