@@ -19,8 +19,8 @@ if [[ ${1:-} == --help || ${1:-} == -h ]]; then
   exit 0
 fi
 
-root=$(realpath "$(dirname "$0")/..")
-build="" profiled="" output=$root/build/package
+project=$(realpath "$(dirname "$0")/..")
+build="" profiled="" output=$project/build/package
 while [[ $# -gt 0 ]]; do
   [[ -n ${2:-} ]] || usage
   case $1 in
@@ -32,7 +32,7 @@ while [[ $# -gt 0 ]]; do
 done
 
 build_profiled_node() (
-  cd "$root"
+  cd "$project"
   # shellcheck disable=SC1091 # it is checked by itself
   source scripts/steps.sh
   configure profiled -DCAFNODE_PROFILE=generate
@@ -45,8 +45,8 @@ build_profiled_node() (
 )
 
 if [[ -z $build ]]; then
-  "$root/scripts/build.sh" programs
-  build=$root/build/release profiled=$root/build/profiled
+  "$project/scripts/build.sh" programs
+  build=$project/build/release profiled=$project/build/profiled
   build_profiled_node >&2
 fi
 if [[ ! -f $build/packaging/cpack.cmake ]]; then
