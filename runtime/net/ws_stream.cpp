@@ -8,7 +8,6 @@
 #include <array>
 #include <cerrno>
 #include <sys/socket.h>
-#include <unistd.h>
 #include <utility>
 
 namespace cafnode::net {
@@ -56,21 +55,6 @@ bool discard_unread(stream_socket& socket) noexcept {
   return true;
 }
 
-/// Since the connect, Asio watches whether the socket takes writes, and it never stops that by itself. Each wait for a
-/// frame would therefore wake the loop once for nothing.
-void forget_write_interest(stream_socket& socket) {
-  error_code error;
-  const auto own_end = socket.local_endpoint(error);
-  if (error)
-    return;
-  const int number = socket.release(error);
-  if (error)
-    return;
-  socket.assign(own_end.protocol(), number, error);
-  if (error)
-    ::close(number); // The handshake then finds the socket closed.
-}
-
 void discard_all(stream_socket& socket, std::shared_ptr<ws_stream_owner> owner) {
   socket.async_wait(stream_socket::wait_read, [&socket, owner = std::move(owner)](const error_code& error) {
     if (!socket.is_open())
@@ -101,7 +85,6 @@ void ws_stream::request_upgrade(const std::shared_ptr<ws_stream_owner>& owner, s
                                 std::string_view path, upgrade_head& answer) {
   owner_ = owner.get();
   weak_owner_ = owner;
-  forget_write_interest(link_.socket());
   outbox_.batch_handshake(codec_.request_upgrade(host, path));
   write_batch();
   answer_ = &answer;
