@@ -33,7 +33,8 @@ class Cluster(ground):
         for name in names:
             self.start(name, config=self.folder / f"{name}.yaml", control_port=self.ports[name], cluster_preferred=None)
         for name in names:
-            wait_for(f"{name} knows the cluster", lambda name=name: len(self.status(name).get("nodes", ())) >= known)
+            wait_for(f"{name} knows the cluster",
+                     lambda name=name: len(self.status(name).get("nodes", ())) in (known, 3))
         self.wait(names, dict.fromkeys(names, "up"))
 
     def kill(self, name):
