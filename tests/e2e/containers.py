@@ -139,7 +139,7 @@ class Containers(unittest.TestCase):
         self.assertNotEqual(user, 0)
         for script in re.findall(r"^RUN \./(\S+)", DOCKERFILE, re.M):
             self.assertTrue(os.access(ROOT / script, os.X_OK), script)
-        self.assertIn("$root/" + re.search(r"/src/(\S+)/caf-node_", IMAGE["COPY"])[1],
+        self.assertIn("output=$project/" + re.search(r"/src/(\S+)/caf-node_", IMAGE["COPY"])[1],
                       (ROOT / "scripts/package.sh").read_text())
         command = json.loads(IMAGE["ENTRYPOINT"]) + json.loads(IMAGE["CMD"])
         self.assertEqual(IMAGE["ENV"], f"CAF_NODE_STATE={IMAGE['VOLUME']}")
