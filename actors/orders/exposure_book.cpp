@@ -21,26 +21,31 @@ exposure& exposure::operator+=(const exposure& other) noexcept {
   return *this;
 }
 
-void exposure_book::count(const intent& one, bool adds) {
-  const auto open = open_amount(one);
-  const auto use = !one.asked.reduce_only    ? &open_uses::entries
-                   : one.trigger()           ? nullptr
-                   : is_immediate(one.asked) ? &open_uses::immediate_exits
-                                             : &open_uses::resting_exits;
+open_share::open_share(const intent& order)
+    : amount{open_amount(order)},
+      use{!order.asked.reduce_only    ? &open_uses::entries
+          : order.trigger()           ? nullptr
+          : is_immediate(order.asked) ? &open_uses::immediate_exits
+                                      : &open_uses::resting_exits},
+      side{order.asked.side},
+      is_protective{order.asked.is_protective} {}
+
+void exposure_book::count(const intent& order, const open_share& share, bool adds) {
+  const auto change = adds ? share.amount : -share.amount;
+  const bool buys = share.side == venues::side::buy;
   const auto add_to = [&](exposures& rows) {
-    const auto row = rows.try_emplace(one.asked.instrument).first;
-    (one.asked.side == venues::side::buy ? row->second.buying : row->second.selling) += adds ? open : -open;
-    if (use != nullptr)
-      row->second.uses[one.asked.side == venues::side::buy ? 0 : 1].*use += adds ? open : -open;
-    if (one.asked.is_protective)
-      (one.asked.side == venues::side::buy ? row->second.stops_buying : row->second.stops_selling) +=
-          adds ? open : -open;
+    const auto row = rows.try_emplace(order.asked.instrument).first;
+    (buys ? row->second.buying : row->second.selling) += change;
+    if (share.use != nullptr)
+      row->second.uses[buys ? 0 : 1].*share.use += change;
+    if (share.is_protective)
+      (buys ? row->second.stops_buying : row->second.stops_selling) += change;
     if (adds && row->second.is_empty()) // not before the change: the row would be made again at once
       rows.erase(row);
   };
   add_to(rows_[{}]);
-  if (!one.origin.key.empty())
-    add_to(rows_[one.origin.key]);
+  if (!order.origin.key.empty())
+    add_to(rows_[order.origin.key]);
 }
 
 exposure exposure_book::of(std::string_view key, std::string_view instrument) const {

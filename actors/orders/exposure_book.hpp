@@ -53,12 +53,23 @@ struct exposure {
 
 using exposures = std::map<std::string, exposure, std::less<>>; // by instrument
 
+/// What one order adds to the rows of its instrument.
+struct open_share {
+  numeric amount{};
+  numeric open_uses::*use = nullptr; // null: it is a stop that waits
+  venues::side side{};
+  bool is_protective = false;
+
+  explicit open_share(const intent& order);
+  friend bool operator==(const open_share&, const open_share&) = default;
+};
+
 /// The open amounts of each strategy key in one ledger; its rows have no position. The empty key has those of all
 /// orders. Pure.
 class exposure_book {
 public:
-  /// Adds what is open of the order, or takes it out before the order changes.
-  void count(const intent& one, bool adds);
+  /// Adds that share to the rows of the order's key and instrument, or takes it out.
+  void count(const intent& order, const open_share& share, bool adds);
 
   [[nodiscard]] exposure of(std::string_view key, std::string_view instrument) const;
 

@@ -222,7 +222,6 @@ applied ledger::apply(const command::lost&) {
   for (auto& [number, one] : live_) {
     if (!may_live(one))
       continue;
-    // An order in doubt keeps its exposure. `count` would look that up twice for each order, which doubles the time.
     for (auto& each : one.attempts) {
       if (each.is_over() || CAFNODE_MUTANT(old_word_trusted))
         continue;
@@ -331,7 +330,14 @@ applied ledger::apply(const command::amended& what) {
 applied ledger::apply(const command::named& what) {
   return change(what.intent, [&](intent& one) {
     ids_.erase(std::exchange(one.id, what.id));
+    // This alone can give an order another instrument, and `change` looks for its share under the new one.
+    const open_share share{one};
+    const bool is_counted = live_.contains(one.number);
+    if (is_counted)
+      exposures_.count(one, share, false);
     one.asked = what.terms;
+    if (is_counted)
+      exposures_.count(one, share, true);
     if (one.note.starts_with(lost_note)) { // it may have been edited or cancelled since
       one.is_wanted = false;
       return true;

@@ -221,6 +221,10 @@ private:
   void plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::string label);
   applied take_in(const command::place& what, const label_parts& first);
   void count(const intent& one, bool adds);
+  void count_standing(const intent& order, bool adds);
+  void recount_exposure(const intent& order, const open_share& before);
+  /// It stays the same across a change unless `remember_ids` has work afterwards.
+  [[nodiscard]] std::size_t hash_of_ids(const intent& order) const;
   void remember_ids(const intent& one);
   void index_by_key(const intent& order);
   void end_partner_of(const intent& one);

@@ -31,13 +31,18 @@ template<class How>
 applied ledger::change(std::uint64_t number, How how) {
   auto found = live_.find(number);
   if (found != live_.end()) {
-    count(found->second, false);
     auto& one = found->second;
+    const open_share share{one};
+    const auto ids = hash_of_ids(one);
+    count_standing(one, false);
     const auto terms = std::tuple{one.amount, one.price, one.trigger_price};
     const bool changed = how(one);
-    count(one, true);
+    count_standing(one, true);
+    recount_exposure(one, share);
     if (!changed)
       return {false, number, {}};
+    if (hash_of_ids(one) != ids)
+      remember_ids(one);
     if (terms != std::tuple{one.amount, one.price, one.trigger_price} &&
         (one.asked.kind == venues::order_kind::limit || one.trigger()) && !std::get<0>(terms).is_zero())
       edits_.add(number, {wants_again(one) ? 0 : one.latest().report.updated_ms, one.amount, one.price,
@@ -50,8 +55,8 @@ applied ledger::change(std::uint64_t number, How how) {
     found = live_.emplace(number, std::move(*one)).first;
     count(found->second, true);
     index_by_key(found->second);
+    remember_ids(found->second);
   }
-  remember_ids(found->second);
   touched_.push_back(number);
   if (!found->second.partner.empty())
     end_partner_of(found->second);

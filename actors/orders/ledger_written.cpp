@@ -69,18 +69,41 @@ std::vector<std::string> ledger::verify() const {
 }
 
 void ledger::count(const intent& one, bool adds) {
-  if (adds || one.fills.empty() || !CAFNODE_MUTANT(open_amount_left_counted))
-    exposures_.count(one, adds);
-  if (!one.is_wanted && adds)
-    unwanted_.insert(one.number);
-  else if (!one.is_wanted)
-    unwanted_.erase(one.number);
-  for (const auto& each : one.attempts) {
+  exposures_.count(one, open_share{one}, adds);
+  count_standing(one, adds);
+}
+
+void ledger::count_standing(const intent& order, bool adds) {
+  if (!order.is_wanted && adds)
+    unwanted_.insert(order.number);
+  else if (!order.is_wanted)
+    unwanted_.erase(order.number);
+  for (const auto& each : order.attempts) {
     if (each.is_over() || (!adds && each.standing == standing::in_doubt && CAFNODE_MUTANT(doubt_left_counted)))
       continue;
     auto& sum = each.standing == standing::in_doubt ? in_doubt_ : open_;
     sum = adds ? sum + 1 : sum - 1;
   }
+}
+
+/// Most changes leave the open amount as it is, and finding its rows would be half of their cost.
+void ledger::recount_exposure(const intent& order, const open_share& before) {
+  const open_share after{order};
+  if (after == before)
+    return;
+  if (order.fills.empty() || !CAFNODE_MUTANT(open_amount_left_counted))
+    exposures_.count(order, before, false);
+  exposures_.count(order, after, true);
+}
+
+/// The sizes show that a change has taken one of the order's IDs out of an index.
+std::size_t ledger::hash_of_ids(const intent& order) const {
+  constexpr std::size_t odd_factor = 1'000'003;
+  const std::hash<std::string> hash;
+  auto combined = (hash(order.id) + ids_.size()) * odd_factor + order_ids_.size();
+  for (const auto& each : order.attempts)
+    combined = combined * odd_factor + hash(each.report.order_id);
+  return combined;
 }
 
 void ledger::remember_ids(const intent& one) {

@@ -72,7 +72,7 @@ inline constexpr std::array pool_mutants{
                 "counts a trade of others once for each node that has heard it", "rows_wrong"}
         .from_seed(strategy_seeds_from),
     pool_mutant{"open_amount_left_counted", "actors/orders/ledger_written.cpp",
-                "counts the open amount of a partly filled order again at each change", "state_inconsistent"},
+                "keeps counting the open amount that an order had before its fill", "state_inconsistent"},
     pool_mutant{"doubt_left_counted", "actors/orders/ledger_written.cpp",
                 "keeps counting an order as in doubt after it was found", "state_inconsistent"},
     pool_mutant{"id_left_indexed", "actors/orders/ledger_written.cpp",

@@ -300,7 +300,7 @@ void pool_state::inherit_block(const std::string& name, connection_row& row) {
         !block.covers(one.origin.key, one.asked.instrument))
       continue;
     // An edit that had made it larger before its last fill would be in the log before that fill.
-    if (orders::view_of(one, kept.book().labels(), name).is_over())
+    if (!one.filled.is_zero() && orders::view_of(one, kept.book().labels(), name).is_over())
       continue;
     // The growth of an edit that is under way must stay counted, though its terms are forgotten.
     for (const auto& each : risk::draws_of(risk::restoring(row.pool, one), orders::open_amount(one) - one.remainder()))

@@ -101,6 +101,16 @@ SCENARIO("an order that was found after a loss goes, once it is known that it wa
   }
 }
 
+SCENARIO("a found order that is named with other terms takes its open amount along") {
+  ledger_desk desk;
+  const auto found = desk.say(ledger_desk{}.place(), order_state::open);
+  auto terms = ledger_desk::terms();
+  terms.instrument = "ETH-PERPETUAL";
+  desk.book.apply(command::named{found.intent, "x", terms});
+  CHECK(desk.book.exposure_of({}, "BTC-PERPETUAL").is_empty());
+  CHECK(desk.book.exposure_of({}, "ETH-PERPETUAL").buying == whole(10));
+}
+
 SCENARIO("after a loss everything that lives is in doubt, until the exchange has spoken of it") {
   ledger_desk desk;
   const auto known = desk.place();
