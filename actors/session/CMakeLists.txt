@@ -46,7 +46,7 @@ cafnode_module(session
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
-    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp
+    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp gate/reconciler_lists.cpp
     gate/early_news.cpp gate/risk_check.cpp gate/holder_check.cpp time_sharer.cpp account_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner

@@ -10,8 +10,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <string_view>
-#include <unordered_map>
 #include <utility>
 
 namespace cafnode::session::gate {
@@ -76,25 +74,6 @@ bool tells_that_none_is_there(const orders::question& asked, const venues::reque
          listed->complete() && listed->find(asked.instrument) == nullptr;
 }
 
-/// Whether a report says something that a working stream would have told. A new time alone is not such a thing: a speed
-/// bump sets one.
-bool should_have_been_streamed(const gate_core& core, const venues::order_report& report) {
-  const auto* known = core.book().find_attempt(report.label);
-  if (known == nullptr || report.trigger) // stops have channels of their own, or none
-    return !report.trigger;
-  const auto& was = known->report;
-  const bool is_same = was.state == report.state && was.filled == report.filled && was.amount == report.amount &&
-                       was.price == report.price;
-  return !is_same && !core.care.is_unheard(core.book().number_of(report.label));
-}
-
-/// Whether this is the look-up that was planned to give up the order's edit in doubt.
-bool settles_edit(const gate_core& core, const orders::step& asked, const std::string& label) {
-  const auto* known = asked.label == label ? core.book().find_attempt(label) : nullptr;
-  return known != nullptr && asked.ask.kind != orders::question_kind::closed_orders &&
-         asked.from_ms >= known->clear_from_ms;
-}
-
 /// The time of the first trade after `after_ms` that the ledger lacks, if this answer lists a combination's trades
 /// without their legs. 0: there is none.
 std::int64_t first_lacking_legs(const gate_core& core, const orders::errand& asked, const order_news& answer,
@@ -114,34 +93,6 @@ std::int64_t first_lacking_legs(const gate_core& core, const orders::errand& ask
   return first_ms;
 }
 
-/// By the exchange's ID.
-using resting_orders = std::unordered_multimap<std::string_view, const venues::order_report*>;
-
-/// Those of which nothing is in question. It holds until the ledger changes.
-resting_orders resting_by_id(const orders::ledger& book) {
-  resting_orders all(book.live().size());
-  for (const auto& [number, order] : book.live())
-    if (const auto& latest = order.latest(); latest.standing == orders::standing::open && latest.is_known() &&
-                                             !latest.edit && latest.clear_from_ms == 0 && !order.asked.trigger)
-      all.emplace(latest.report.order_id, &latest.report);
-  return all;
-}
-
-/// The rows of a list that may tell something new. Nearly all of a regular list repeat what the stream has told.
-std::vector<const venues::order_report*> possible_news(const orders::ledger& book, const venues::orders_listed& list,
-                                                       bool skips_known) {
-  const auto resting = skips_known ? resting_by_id(book) : resting_orders{};
-  const auto gist = [](const venues::order_report& of) {
-    return std::tie(of.updated_ms, of.state, of.kind, of.price, of.amount, of.filled, of.label, of.instrument);
-  };
-  std::vector<const venues::order_report*> news;
-  for (const auto& row : list.orders)
-    if (const auto known = resting.find(row.order_id);
-        known == resting.end() || row.trigger || gist(*known->second) != gist(row))
-      news.push_back(&row);
-  return news;
-}
-
 } // namespace
 
 // -- a connection begins ----------------------------------------------------------------------------------------------
@@ -151,6 +102,7 @@ void reconciler::begin() {
   asked_.clear();
   legs_due_.clear();
   legs_asked_.clear();
+  long_lists_.clear();
   markers_.forget();
   unlogged_.forget();
   stream_.heard();
@@ -337,13 +289,10 @@ bool reconciler::take(const order_news& news) {
 }
 
 void reconciler::answered(const orders::errand& asked, const order_news& news) {
+  if (const auto* orders = std::get_if<venues::orders_listed>(&news.what))
+    return take_list(asked, *orders);
   orders::answer_worth worth;
-  if (const auto* orders = std::get_if<venues::orders_listed>(&news.what)) {
-    listed(asked, *orders);
-    if (auto* poll = asked.what.ask.kind == orders::question_kind::open_orders ? shared_poll() : nullptr)
-      poll->publish(core_.context.outside.logins.get(), std::make_shared<const venues::orders_listed>(*orders));
-    worth = orders::worth_of(asked.what.ask, *orders);
-  } else if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
+  if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& fill : fills->fills)
       writer_.learn(fill);
     worth = orders::worth_of(*fills);
@@ -367,59 +316,6 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
   }
   core_.care.answered(asked, worth, core_.book(), core_.now());
   conclude_proven();
-}
-
-void reconciler::listed(const orders::errand& asked, const venues::orders_listed& orders) {
-  const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
-  foreign_ = is_list ? 0 : foreign_;
-  listed_ms_ = is_list ? orders.exchange_ms : listed_ms_;
-  const bool skips_known = is_list && core_.is_reconciled;
-  for (const auto* row : possible_news(core_.book(), orders, skips_known)) {
-    auto report = *row;
-    if ((report.lacks & venues::field_label) != 0 && !is_list &&
-        asked.what.ask.kind != orders::question_kind::closed_orders)
-      report.label = asked.what.label; // it is the answer to that one
-    if (is_list && CAFNODE_MUTANT(open_taken_for_cancelled))
-      report.state = venues::order_state::cancelled;
-    const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
-    const bool was_due = core_.is_reconciled && should_have_been_streamed(core_, report);
-    const bool was_unknown = is_list && !core_.is_reconciled && core_.book().number_of(report.label) == 0;
-    const bool is_news = writer_.learn_listed(report, asked_ms, settles_edit(core_, asked.what, report.label));
-    if (const auto* known = is_list ? core_.book().find_attempt(report.label) : nullptr;
-        known != nullptr && known->has_unknown_edit() && known->is_known())
-      core_.care.found_open(core_.book().number_of(report.label), asked_ms);
-    if (is_news && was_due)
-      stream_.learned_otherwise(report.label, core_.now().steady);
-    if (is_news && was_unknown && !report.label.empty()) // an earlier run left it: it counts as adopted
-      doubted_before_.push_back(core_.book().number_of(report.label));
-    const auto& name = report.label.empty() ? report.order_id : report.label;
-    foreign_ += is_list && orders::number_at_exchange(core_.book(), name) == 0 ? 1 : 0;
-  }
-  if (is_list && core_.is_reconciled && orders.unreadable == 0)
-    doubt_unlisted(orders);
-}
-
-/// What is known as open and is not in the list may be over, if it was there long enough to be listed.
-void reconciler::doubt_unlisted(const venues::orders_listed& orders) {
-  const auto at_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
-  const auto settled_before_ms = at_ms - core_.context.config.care.proof.lag_max_ms;
-  resting_orders open(orders.orders.size());
-  for (const auto& listed : orders.orders)
-    open.emplace(listed.order_id, &listed);
-  const auto is_listed = [&open](const venues::order_report& known) {
-    const auto [first, last] = open.equal_range(known.order_id);
-    return std::any_of(first, last, [&known](const auto& listed) {
-      return listed.second->instrument.empty() || listed.second->instrument == known.instrument;
-    });
-  };
-  std::vector<std::string> missing;
-  for (const auto& [number, one] : core_.book().live())
-    for (const auto& each : one.attempts)
-      if (each.standing == orders::standing::open && each.is_known() && each.report.updated_ms < settled_before_ms &&
-          !is_listed(each.report))
-        missing.push_back(each.report.label);
-  for (const auto& label : missing)
-    writer_.doubt(label, "the exchange does not list it among the open orders");
 }
 
 // -- the stream -------------------------------------------------------------------------------------------------------
@@ -486,8 +382,10 @@ bool reconciler::check_stream() {
   auto* poll = shared_poll();
   const auto* login = context.outside.logins.get();
   const auto shared = poll != nullptr ? poll->newer_than(login, listed_ms_) : nullptr;
-  if (shared)
-    listed({}, *shared);
+  if (shared) {
+    learn_rows({}, *shared, begin_list({}, *shared), core_.now());
+    doubt_unlisted(*shared, core_.now());
+  }
   const auto pause = context.config.traits.poll_every - poll_margin;
   if (!context.spending.can_spare(context.config.query_credits, at) ||
       (poll != nullptr && !poll->take_turn(login, at, pause)))

@@ -223,3 +223,43 @@ SCENARIO("a new time alone in the open orders does not blame the stream") {
   CHECK(bumped.updated_ms > 2);
   CHECK(one.notices->count(session::fact::private_stream_silent::kind) == 0);
 }
+
+SCENARIO("a long list is learned in slices, and a cancel is sent between two of them") {
+  constexpr std::size_t count = 300;
+  reconciling_world rig;
+  std::vector<order_report> open;
+  while (open.size() < count) {
+    const orders::command::place placement{{}, session::terms_of(wanted()), rig.now_ms(), 0};
+    open.push_back(
+        report(rig.context->orders->apply(placement).label, order_state::open, "o" + std::to_string(open.size())));
+  }
+  rig.context->was_live = true; // else it checks for a rollback too
+  rig.go_live(open);
+  const auto take_step = [&rig] {
+    const bool was_due = rig.world.home().fire_due();
+    rig.world.run();
+    return was_due;
+  };
+  while (rig.book().open_count() == 0 && take_step())
+    continue;
+  CHECK(rig.book().open_count() > 0);
+  CHECK(rig.book().doubt_count() > 0);
+  CHECK(rig.phase() == session::phase::reconciling);
+  WHEN("a cancel comes") {
+    static_cast<void>(rig.ask_gate(session::cancel_order{open.front().label}));
+    CHECK(rig.request("cancel o0") != 0);
+    CHECK(rig.book().doubt_count() > 0);
+    while (take_step())
+      continue;
+    CHECK(rig.book().open_count() == count);
+    CHECK(rig.phase() == session::phase::live);
+  }
+  WHEN("the socket closes") {
+    rig.link().peer_closes(net::close_cause::reset);
+    rig.world.run();
+    CHECK(rig.book().number_of(open.back().order_id) == count);
+    while (take_step())
+      continue;
+    CHECK(rig.phase() != session::phase::live);
+  }
+}
