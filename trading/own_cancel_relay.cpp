@@ -51,7 +51,6 @@ std::vector<std::shared_ptr<session::connection_record>> connections_of_account(
 }
 
 bool own_cancel_relay::tick(orders::order_records& records, const session::board& board, base::time_point now) {
-  records.take_wishes();
   auto before = std::exchange(by_ledger_, {});
   bool has_work = false;
   for (const auto& ledger : records.opened()) {

@@ -68,17 +68,15 @@ risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
     const std::string connection{ledger.connection()};
     const auto& book = ledger.book();
     const auto cancels = risk::forbidden_orders(*rules, connection, book);
-    for (const auto& cancel : cancels) {
-      const auto& order = book.live().at(cancel.intent);
-      counts.add(*rules, connection, order);
-      ledger.cancel_later(
-          order.latest().report.label, [] {}, cancel.note);
-    }
+    for (const auto& cancel : cancels)
+      counts.add(*rules, connection, book.live().at(cancel.intent));
+    for (const auto& cancel : cancels)
+      ledger.cancel(cancel.intent, cancel.note);
     return !cancels.empty();
   };
   for (const auto& connection : inputs.board->all())
     if (const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders(); ledger && cancel_in(*ledger))
-      if (const auto gate = connection->gate()) // without one, the relay takes the cancels in
+      if (const auto gate = connection->gate()) // without one, the relay sends the cancels
         process::tell_anonymous(gate, session::cancels_written{});
   if (inputs.records)
     for (const auto& ledger : deserted_ledgers(*inputs.records, *inputs.board))

@@ -99,27 +99,20 @@ std::string kept_ledger::place(command::place what, applied& done, bool leaves_a
   return done.refusal.empty() ? std::string{} : done.refusal + ": nothing was sent";
 }
 
-std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::function<void()> kept,
-                                                const std::string& note) const {
-  expect_trading_thread();
-  auto one = book_.find(book_.number_of(name));
-  if (!one || (is_settled(*one) && one->latest().report.state == venues::order_state::filled))
-    return std::nullopt;
-  const auto record = records_->write(name_, command::unwanted{one->number, note});
-  wishes_.push_back({one->number, note});
-  records_->when_synced(record, std::move(kept));
-  return one;
+bool kept_ledger::cancel(std::uint64_t number, const std::string& note, std::function<void()> kept) const {
+  const auto order = book_.peek(number);
+  if (!order || (is_settled(*order) && order->latest().report.state == venues::order_state::filled))
+    return false;
+  // A note that the order has already would only cost another record.
+  records_->cancel_in(name_, {number, note == order->note ? std::string{} : note});
+  records_->when_synced(latest_record_, std::move(kept));
+  return true;
 }
 
 void kept_ledger::learn_alone(const venues::fill_report& fill) {
   const auto order = book_.peek(book_.number_of(fill.label.empty() ? fill.order_id : fill.label));
   if (auto done = order ? apply(command::traded{fill, !order->origin.key.empty()}) : applied{}; done.fill)
     untold_.push_back(std::move(*done.fill));
-}
-
-void kept_ledger::take_wishes() {
-  for (const auto& each : std::exchange(wishes_, {}))
-    apply(each);
 }
 
 bool kept_ledger::has_id(std::string_view id) const {

@@ -53,17 +53,13 @@ public:
   /// Whoever follows the fills was told of all up to this number.
   void told(std::uint64_t number);
 
-  /// Its user wants this order gone, and nobody is there who could send that: it is written down, and done first by
-  /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order has that name,
-  /// or it is filled.
-  std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept,
-                                     const std::string& note = {}) const;
+  /// Marks the order as unwanted, which whoever reads the ledger may do. The connection's gate sends the cancel. Calls
+  /// `kept` once a crash does not undo the mark. False: no order has that number, or it is filled.
+  bool cancel(
+      std::uint64_t number, const std::string& note = {}, std::function<void()> kept = [] {}) const;
 
   /// A fill that comes while nobody has the ledger. Whoever goes on with it tells of the fill.
   void learn_alone(const venues::fill_report& fill);
-
-  /// Does what was asked for while nobody had the ledger.
-  void take_wishes();
 
   /// The number of its latest record.
   [[nodiscard]] std::uint64_t latest_record() const noexcept { return latest_record_; }
@@ -107,7 +103,6 @@ private:
   order_records* records_; // never null
   ledger book_;
   std::uint64_t latest_record_ = 0;
-  mutable std::vector<command::unwanted> wishes_; // intents to cancel
   std::vector<told_fill> untold_;
   std::uint64_t told_ = 0;
   std::uint64_t unpublished_ = 0; // a new order whose event is deferred

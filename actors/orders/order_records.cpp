@@ -206,9 +206,8 @@ void order_records::learn_for(std::string_view ledger, const venues::order_repor
     known->second->apply(command::reported{report});
 }
 
-void order_records::take_wishes() {
-  for (const auto& [name, ledger] : open_)
-    ledger->take_wishes();
+void order_records::cancel_in(const std::string& ledger, command::unwanted order) {
+  open_.at(ledger)->apply(std::move(order));
 }
 
 std::string order_records::note(std::string_view name) const {

@@ -126,8 +126,8 @@ public:
   /// Likewise for the report of an order that the ledger knows.
   void learn_for(std::string_view ledger, const venues::order_report& report);
 
-  /// See kept_ledger::take_wishes.
-  void take_wishes();
+  /// For kept_ledger::cancel. The ledger of this name is open.
+  void cancel_in(const std::string& ledger, command::unwanted order);
 
   // -- notes ----------------------------------------------------------------------------------------------------------
 

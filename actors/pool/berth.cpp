@@ -126,7 +126,8 @@ void berth::kept(const kept_record& what, std::uint64_t entry) {
   if (what.refused.empty())
     return;
   tenure_->refuse(what.refused);
-  record->orders()->cancel_later(what.refused, [] {}); // whatever becomes of the gate that waits for it
+  const auto ledger = record->orders();
+  ledger->cancel(ledger->book().number_of(what.refused)); // whatever becomes of the gate that waits for it
 }
 
 void berth::cancel(const std::vector<std::uint64_t>& intents) const {
@@ -134,9 +135,9 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
   session::cancels_committed cancels;
   for (const auto number : intents)
     if (const auto one = at_.picture.state.ledger(said_.connection)->book().peek(number))
-      if (const auto marked = orders->cancel_later(
-              one->latest().report.label, [] {}, note_of_rule(*one)))
-        cancels.intents.push_back(marked->number);
+      if (const auto own = orders->book().number_of(one->latest().report.label);
+          orders->cancel(own, note_of_rule(*one)))
+        cancels.intents.push_back(own);
   // Where the exchange tells no cause, a node that has not read the halt yet would take the mass cancel for a fault.
   cancels.is_account_wide = exchange().orders.exclusive_account &&
                             session::venue_of(exchange()).orders.tells_cancel_cause &&
@@ -177,8 +178,7 @@ void berth::repeat_cancels_to_new_gate() {
     cancel(cancelled);
   session::cancels_committed of_users;
   for (const auto number : cancelled_here_) // the earlier gate may have ended before it marked the order
-    if (const auto one = record->orders()->read([number](const orders::ledger& book) { return book.find(number); });
-        one && !orders::is_settled(*one) && record->orders()->cancel_later(one->latest().report.label, [] {}))
+    if (record->orders()->book().live().contains(number) && record->orders()->cancel(number))
       of_users.intents.push_back(number);
   if (!of_users.intents.empty())
     process::tell(at_.self, gate, std::move(of_users));

@@ -22,7 +22,7 @@ order_outcome cancel_while_down(const connection_record& connection, const std::
   const auto known = ledger ? ledger->find(name) : std::nullopt;
   auto answer = known ? cancel_taken(*known, connection.name() + " is down")
                       : refusal_of(refusal_reason::not_found, "no order has the id or label " + name);
-  if (answer.outcome == outcome::refused || !ledger->cancel_later(name, durable, note))
+  if (answer.outcome == outcome::refused || !known || !ledger->cancel(known->number, note, durable))
     durable();
   else if (const auto gate = connection.gate()) // it is late, or has come up meanwhile: a user's cancel needs no commit
     process::tell_anonymous(gate, cancels_committed{{known->number}});

@@ -160,7 +160,7 @@ struct look_up_stop {
   bool is_after_close = false; // instead, its position was closed, for which the exchange may have cancelled it
 };
 
-/// Cancels were written into the ledger by kept_ledger::cancel_later. To the gate, which sends them.
+/// Cancels were written into the ledger by kept_ledger::cancel. To the gate, which sends them.
 struct cancels_written {};
 
 /// The configuration says something new of this connection: it takes it over. To the client; one that is not there yet

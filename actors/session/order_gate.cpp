@@ -132,7 +132,6 @@ caf::behavior order_gate::behave() {
   process::tell(*this, context_->client, gate_up{context_->gate});
   parts_->barrier.resume();
   parts_->edits.inherit();
-  context_->orders->take_wishes();
   look();
   const auto admit = [this](auto&& wanted) {
     auto promise = make_response_promise();
@@ -153,6 +152,7 @@ caf::behavior order_gate::behave() {
       },
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
+        parts_->reconciler.finish_lists();
         parts_->core.can_cancel = false;
         drains_ = false;
         set_listening(parts_->core, false);
@@ -277,7 +277,6 @@ void order_gate::attend() {
   if (std::exchange(attends_, true))
     return;
   auto& is = *parts_;
-  context_->orders->take_wishes();
   is.edits.refuse_fenced();
   // A change is handed out once, and the successor must not miss it. This gate only finishes its own requests.
   if (is_replaced(*context_, *this)) {

@@ -66,7 +66,7 @@ std::vector<std::string> cancel_deserted(const node_views& views, const cancel_a
           continue;
         ++matching;
         if (can_cancel && order.is_wanted && !wanted.only_waits)
-          holder.orders->cancel_later(order.latest().report.label, [] {});
+          holder.orders->cancel(number); // it may live, so it stays among these orders
       }
       return matching;
     });

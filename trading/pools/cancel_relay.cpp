@@ -74,14 +74,14 @@ std::size_t cancel_relay::withdraw_unlogged(const std::string& connection, const
 
 void cancel_relay::cancel_at(const berth& here, const std::string& label, const std::string& note) const {
   const auto ledger = here.record->orders();
-  const auto known = ledger ? ledger->find(label) : std::nullopt;
+  const auto number = ledger ? ledger->book().number_of(label) : 0;
+  const auto known = ledger ? ledger->book().peek(number) : nullptr;
   if (!known)
     return;
   if (known->is_wanted)
-    ledger->cancel_later(
-        label, [] {}, note);
+    ledger->cancel(number, note);
   if (const auto gate = here.record->gate())
-    process::tell(at_.self, gate, session::cancels_committed{{known->number}});
+    process::tell(at_.self, gate, session::cancels_committed{{number}});
 }
 
 const cancel_relay::unwanted_order* cancel_relay::find(std::string_view connection, std::uint64_t intent) const {

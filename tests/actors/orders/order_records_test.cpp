@@ -371,3 +371,20 @@ SCENARIO("a journal of a later level is known by its note") {
   archive.apply(2, ledger_archive::note(ledger_archive::level_note, std::to_string(base::level + 1)));
   CHECK(archive.is_of_later_release());
 }
+
+SCENARIO("a cancel from outside the gate marks its order at once, with one record that outlives a crash") {
+  const auto journal = std::make_shared<notebook>();
+  const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>(), journal);
+  const auto ledger = records->open("deribit/alpha", alpha);
+  const auto number = ledger->book().number_of(place(*ledger));
+  const auto written = journal->records.size();
+  int durable = 0;
+  for (int repetition = 0; repetition < 2; ++repetition)
+    CHECK(ledger->cancel(number, "halted: by a test", [&durable] { ++durable; }));
+  CHECK(durable == 2);
+  CHECK(ledger->book().unwanted().contains(number));
+  CHECK(journal->records.size() == written + 1);
+  CHECK_FALSE(ledger->cancel(number + 1));
+  const auto after = std::make_shared<order_records>(read_again(journal->records));
+  CHECK(after->open("deribit/alpha", alpha)->book().unwanted().contains(number));
+}
