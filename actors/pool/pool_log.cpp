@@ -23,6 +23,7 @@ constexpr std::chrono::seconds published_note_every{1}; // the fills of so long 
 constexpr std::string_view position_note = "log read";
 constexpr std::chrono::milliseconds position_note_every{250};
 constexpr std::size_t bytes_read_at_once = 12'000;
+constexpr std::chrono::milliseconds time_read_at_once{1};
 constexpr std::size_t late_fills_at_once = 64; // so that orders and cancels do not wait for a backlog
 
 /// The first entry after a restore gives orders up. The run that wrote it may have ended before reading it.
@@ -159,9 +160,11 @@ void pool_log::watch() {
 
 /// A full page is read in parts, so that orders need not wait for all of it.
 void pool_log::read(std::shared_ptr<const consensus::changes> page, std::size_t next) {
+  // A short entry can change many orders, so the time counts too.
+  const auto until = next + 1 < page->values.size() ? at_.now() + time_read_at_once : base::time_point::max();
   for (std::size_t bytes = 0; next < page->values.size(); ++next) {
     const auto& each = page->values[next];
-    if (bytes >= bytes_read_at_once)
+    if (bytes >= bytes_read_at_once || (bytes != 0 && at_.now() >= until))
       return at_.post([this, page, next] { read(page, next); });
     bytes += each.weight();
     if ((each.key.starts_with(pool_queue) && !take_entry(each)) ||

@@ -46,9 +46,8 @@ private:
 
 /// A turn ends early when its phase has no more time.
 caf::resumable::resume_result take_turn(io_unit& unit, caf::resumable& actor, const phase_limit& limit) {
-  constexpr std::size_t untimed_messages = 4;
-  for (auto taken = untimed_messages;; taken += untimed_messages) {
-    const auto result = actor.resume(&unit, untimed_messages);
+  for (std::size_t taken = 1;; ++taken) {
+    const auto result = actor.resume(&unit, 1);
     if (result != caf::resumable::resume_later || !limit.has_time() || taken >= io_unit::messages_per_turn)
       return result;
   }

@@ -83,6 +83,22 @@ async def a_chain_is_restored_and_swept_by_its_currency(binaries):
         expect(not nodes.market.ask("/labels_used_twice"), "an attempt was sent twice")
 
 
+async def a_cancel_all_in_slices_takes_the_matching_quotes_and_no_other(binaries):
+    with nodes_with_chain(binaries) as nodes:
+        home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
+        elsewhere = next(name for name in ALL if name != home)
+        secret = nodes.key("bot")
+        bot = await Socket.open(nodes.url(home), "bot", secret, lease_ms=30_000, early=True)
+        await quote(nodes, bot, 4 * chain)
+        other = await Socket.open(nodes.url(home), "other", nodes.key("other"), lease_ms=30_000)
+        await other.call("order.place", id="stays", instrument=chain[0], side="buy", amount="0.2", price="0.001")
+        canceller = await Socket.open(nodes.url(elsewhere), "bot", secret, lease_ms=30_000)
+        result = await canceller.call("order.cancel_all", timeout_ms=20_000)
+        expect(result == {"matched": 4 * OPTIONS, "left": 0, "durable": True}, f"the answer is {result}")
+        amounts = [float(order["amount"]) for order in nodes.book()]
+        expect(amounts == [0.2], f"these amounts rest: {amounts}")
+
+
 async def the_metrics_say_why_requests_wait(binaries):
     with nodes_with_chain(binaries) as nodes:
         home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
@@ -163,5 +179,6 @@ async def doctor_warns_of_a_takeover_that_a_key_would_not_wait_for(binaries):
 
 if __name__ == "__main__":
     check_async("chain", [a_chain_is_restored_and_swept_by_its_currency, the_metrics_say_why_requests_wait,
+                          a_cancel_all_in_slices_takes_the_matching_quotes_and_no_other,
                           orders_in_a_family_go_ahead_and_are_found_for_their_keys,
                           doctor_warns_of_a_takeover_that_a_key_would_not_wait_for])

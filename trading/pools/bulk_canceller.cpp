@@ -4,6 +4,30 @@
 
 namespace cafnode::pool {
 
+namespace {
+
+/// Writes entries that each cancel a batch's worth of the oldest matching orders. The entry of the whole request
+/// follows them, and finds fewer than that left.
+void push_slices(keeper_context& at, const command::cancel_matching& whole) {
+  std::size_t in_slice = 0;
+  command::cancel_matching slice{whole.filter, {}};
+  for (const auto& [connection, last_intent] : whole.ranges) {
+    for (const auto* order : at.picture.state.ledger(connection)->book().live_of(whole.filter.key)) {
+      if (order->number > last_intent || !order->is_wanted || !whole.filter.matches(*order) ||
+          ++in_slice < outbox::batch_commands)
+        continue;
+      slice.ranges.push_back({connection, order->number});
+      at.out.push(slice);
+      at.out.end_batch();
+      slice.ranges.clear();
+      in_slice = 0;
+    }
+    slice.ranges.push_back({connection, last_intent});
+  }
+}
+
+} // namespace
+
 bulk_canceller::~bulk_canceller() {
   for (const auto& [command, each] : jobs_)
     each.done(answer_of(request_end::unknown, "the pools of this node have stopped"));
@@ -33,6 +57,7 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
   };
   if (!wanted.connections.empty())
     relay_.withdraw_where(is_meant, wanted.connections, wanted.filter.key);
+  push_slices(at_, entry);
   // Whoever reads its own entry knows every order that was acknowledged before.
   const auto command = at_.out.push(std::move(entry));
   if (job one{std::move(done), wanted.until, singles}; !give_answer(command, one))

@@ -7,17 +7,25 @@ std::uint64_t outbox::push(command::any what, bool wants_witness) {
   return ++pushed_;
 }
 
+void outbox::end_batch() {
+  if (!waiting_.empty())
+    waiting_.back().ends_batch = true;
+}
+
 std::optional<std::string> outbox::next(std::uint64_t seen, base::time_point now) {
   if (sent_ == open_.size()) {
     if (waiting_.empty() || open_.size() >= window)
       return std::nullopt;
     auto& made = open_.emplace_back(under_way{{node_, run_, ++batches_}, now, now}).what;
-    for (std::size_t bytes = 0; !waiting_.empty(); waiting_.pop_front()) {
-      bytes += size_of(waiting_.front().first);
+    std::size_t bytes = 0;
+    for (bool is_full = false; !is_full && !waiting_.empty(); waiting_.pop_front()) {
+      auto& first = waiting_.front();
+      bytes += size_of(first.what);
       if (bytes > batch_bytes && !made.commands.empty())
         break;
-      made.wants_witness |= waiting_.front().second;
-      made.commands.push_back(std::move(waiting_.front().first));
+      made.wants_witness |= first.wants_witness;
+      made.commands.push_back(std::move(first.what));
+      is_full = first.ends_batch || made.commands.size() == batch_commands;
     }
   }
   auto& one = open_[sent_++];
@@ -36,7 +44,7 @@ void outbox::withdraw(std::uint64_t place) {
     for (auto& each : one.what.commands)
       visit(each);
   for (auto& each : waiting_)
-    visit(each.first);
+    visit(each.what);
 }
 
 base::time_point outbox::taken(std::uint64_t number, base::time_point now) {

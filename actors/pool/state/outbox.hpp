@@ -13,11 +13,15 @@ class outbox {
 public:
   static constexpr std::size_t window = 16;
   static constexpr std::size_t batch_bytes = 24'000;
+  /// Every node applies a batch in one step, so it changes about this many orders at most.
+  static constexpr std::size_t batch_commands = 256;
 
   outbox(std::string node, std::uint64_t run) : node_{std::move(node)}, run_{run} {}
 
   /// Gives its place among all commands of this run, from 1.
   std::uint64_t push(command::any what, bool wants_witness = false);
+  /// The command that was pushed last changes many orders, so it is the last one of its batch.
+  void end_batch();
   /// The bytes of the next batch to send; none: nothing now. `seen` is what this node has acted on.
   [[nodiscard]] std::optional<std::string> next(std::uint64_t seen, base::time_point now);
 
@@ -52,9 +56,15 @@ private:
     base::time_point last_sent;
   };
 
+  struct unsent {
+    command::any what;
+    bool wants_witness = false;
+    bool ends_batch = false;
+  };
+
   std::string node_;
   std::uint64_t run_;
-  std::deque<std::pair<command::any, bool>> waiting_; // its owner bounds the backlog
+  std::deque<unsent> waiting_; // its owner bounds the backlog
   std::deque<under_way> open_;
   std::size_t sent_ = 0; // of those
   std::uint64_t batches_ = 0;

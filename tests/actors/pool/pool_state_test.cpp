@@ -75,6 +75,18 @@ SCENARIO("batches that are lost, repeated and passed by others are taken once ea
   }
 }
 
+SCENARIO("a batch ends at its bound of commands, and behind a command that changes many orders") {
+  outbox out{"a", 7};
+  out.push(command::sign{});
+  out.end_batch();
+  for (std::size_t pushed = 0; pushed < outbox::batch_commands + 2; ++pushed)
+    out.push(command::sign{});
+  std::vector<std::size_t> sizes;
+  while (const auto bytes = out.next(0, {}))
+    sizes.push_back(read_batch(*bytes).value_or(batch{}).commands.size());
+  CHECK(sizes == std::vector<std::size_t>{1, outbox::batch_commands, 2});
+}
+
 SCENARIO("a node that begins at a checkpoint knows what the others know") {
   pool_rig rig;
   rig.join({"a1"});
