@@ -371,12 +371,17 @@ void account_positions::begin_trades() {
   is_asked_ = false;
 }
 
-void account_positions::listed(comparer who, listed_positions all, base::time_point now) {
-  if (who != who_ || stage_ != stage::has_begun)
-    return;
+compared_rows account_positions::listed(comparer who, const listed_positions& all, base::time_point now) {
+  const auto ours = own();
+  auto before = rows_with(ours);
+  if (who == who_ && stage_ == stage::has_begun)
+    compare(all, ours, now);
+  return {.before = std::move(before), .after = rows_with(ours)};
+}
+
+void account_positions::compare(const listed_positions& all, const own_positions& after, base::time_point now) {
   was_listed_ = true;
   put_off_for_ = {};
-  const auto after = own();
   check_.compare(before_, all, after);
   expired_.clear();
   for (const auto& [instrument, size] : after.sizes)
@@ -536,26 +541,27 @@ std::set<std::string> account_positions::expired() const {
 }
 
 std::vector<position_row> account_positions::rows() const {
-  return on_trading_thread([&] {
-    const auto now = own(detail::unsettled);
-    const auto& ours = now.sizes;
-    std::vector<position_row> all;
-    for (const auto& [instrument, of] : check_.lines()) {
-      const auto held = ours.find(instrument);
-      // What waits for an order in doubt to be compared agreed once, and may not do so now.
-      // So does what waits a long pause for its second comparison.
-      const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
-                         of.exchange != of.ours + of.beside;
-      all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
-                     of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
-    }
-    const auto compared = std::ssize(all);
-    for (const auto& [instrument, size] : ours)
-      if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
-        all.push_back({instrument, size, std::nullopt, {}, 0, 0});
-    std::ranges::inplace_merge(all, all.begin() + compared, {}, &position_row::instrument);
-    return all;
-  });
+  return on_trading_thread([&] { return rows_with(own(detail::unsettled)); });
+}
+
+std::vector<position_row> account_positions::rows_with(const own_positions& now) const {
+  const auto& ours = now.sizes;
+  std::vector<position_row> all;
+  for (const auto& [instrument, of] : check_.lines()) {
+    const auto held = ours.find(instrument);
+    // What waits for an order in doubt to be compared agreed once, and may not do so now.
+    // So does what waits a long pause for its second comparison.
+    const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
+                       of.exchange != of.ours + of.beside;
+    all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
+                   of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
+  }
+  const auto compared = std::ssize(all);
+  for (const auto& [instrument, size] : ours)
+    if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
+      all.push_back({instrument, size, std::nullopt, {}, 0, 0});
+  std::ranges::inplace_merge(all, all.begin() + compared, {}, &position_row::instrument);
+  return all;
 }
 
 } // namespace cafnode::orders

@@ -34,6 +34,12 @@ struct position_row {
   std::int64_t agreed_ms = 0;            // likewise: when `beside` was last found right; 0: never
 };
 
+/// The rows of an account on both sides of one comparison.
+struct compared_rows {
+  std::vector<position_row> before;
+  std::vector<position_row> after;
+};
+
 /// The positions of one account, shared by its connections, of which one at a time compares them with the exchange's.
 /// Goes on over restarts of the node. Of the trading thread; any thread may ask for `ledgers` and `rows`.
 class account_positions {
@@ -87,7 +93,8 @@ public:
   /// The rate limit had no room for the question. Nothing was sent, so the comparison begins again after a back-off.
   void put_off(comparer who, base::time_point now);
 
-  void listed(comparer who, listed_positions all, base::time_point now);
+  /// It gives the rows too, since all three need the same walk through the orders.
+  compared_rows listed(comparer who, const listed_positions& all, base::time_point now);
 
   /// None: there are more trades to ask for.
   std::optional<position_finding> traded(comparer who, const venues::fills_listed& page, base::time_point now);
@@ -140,6 +147,8 @@ private:
   enum class detail : std::uint8_t { sizes, unsettled, traded };
 
   [[nodiscard]] own_positions own(detail wanted = detail::traded) const;
+  [[nodiscard]] std::vector<position_row> rows_with(const own_positions& now) const;
+  void compare(const listed_positions& all, const own_positions& after, base::time_point now);
   [[nodiscard]] std::optional<unknown_trade> unknown(const venues::fill_report& trade);
   [[nodiscard]] unknown_trade latest_fill(std::string_view instrument) const;
   [[nodiscard]] bool is_retired(std::string_view ledger_name) const;

@@ -30,8 +30,9 @@ bool moves(const own_positions& before, const own_positions& after, std::string_
 std::set<std::string> names_in(const auto&... all) {
   std::set<std::string> names;
   const auto add = [&names](const auto& some) {
+    auto next = names.begin(); // both are sorted
     for (const auto& each : some)
-      names.insert(each.first);
+      next = std::next(names.insert(next, each.first));
   };
   (add(all), ...);
   return names;
@@ -206,8 +207,8 @@ void position_check::compare(const own_positions& before, const listed_positions
     auto& each = lines_.try_emplace(name, line{{}, {}, {}, agreed_ms, agreed_ms, 0}).first->second;
     const auto beside_before = each.exchange - each.ours;
     each.exchange = size_in(listed.sizes, name);
-    each.has_own_fill = each.has_own_fill || each.ours != size_in(after.sizes, name);
-    each.ours = size_in(after.sizes, name);
+    const auto ours_before = std::exchange(each.ours, size_in(after.sizes, name));
+    each.has_own_fill = each.has_own_fill || each.ours != ours_before;
     if (moves(before, after, name))
       continue;
     const auto beside = each.exchange - each.ours;

@@ -483,11 +483,10 @@ void book_position(const std::vector<pool_profits>& pools, const command::any& w
     of_all += std::max(numeric{}, exposed_to(*moved, pool, {}));
   for (const auto& pool : pools)
     if (moved->cause == position_cause::expiry) {
-      for (auto& [holder, row] : pool.book->rows)
-        if (holder.first == moved->instrument) {
-          row.forced = {};
-          row.doubted = {};
-        }
+      for_rows_of(*pool.book, moved->instrument, [](const holder_name&, profit_row& row) {
+        row.forced = {};
+        row.doubted = {};
+      });
     } else if (moved->price > numeric{} && !moved->change.is_zero()) {
       begin_open_days(*pool.book, moved->instrument, moved->at_ms / day_ms);
       book_forced(pool, share_of(undivided, exposed_to(*moved, pool, {}), of_all), *moved);

@@ -22,6 +22,8 @@ constexpr std::chrono::seconds marks_every{1};
 constexpr std::chrono::seconds spread_max{1};
 /// With a master the log cancels a halt's orders sooner than this. Later the node does so itself.
 constexpr std::chrono::milliseconds unwritten_max{500};
+/// A chain expires at once, and each of its reports costs as much as ten orders.
+constexpr std::size_t reports_per_batch = outbox::batch_commands / 10;
 constexpr const char* lacks_master = "this node does not reach a master (see `cafctl master show`)";
 
 bool is_halt(const risk::command::any& what) {
@@ -264,7 +266,8 @@ void rule_writer::write_position_reports() {
     return;
   for (const auto& each : board.position_reports()) {
     reports_sent_ = at_.out.push(command::rule{0, risk::written(each)});
-    ++reports_out_;
+    if (++reports_out_ % reports_per_batch == 0)
+      at_.out.end_batch();
   }
   for (const auto& report : board.take_outside_reports(at_.now()))
     reports_sent_ = at_.out.push(command::rule{0, risk::written(report)});

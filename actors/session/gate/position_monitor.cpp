@@ -73,11 +73,22 @@ void position_monitor::read_baseline() {
 }
 
 void position_monitor::drop_expired() {
-  if (core_.context.positions != nullptr)
-    for (const auto& instrument : core_.context.positions->expired()) {
-      report_expiry(core_.context, instrument, core_.context.exchange.ms(core_.now()));
-      core_.apply(orders::command::expired{instrument});
-    }
+  if (core_.context.positions != nullptr && !expiry_timer_.armed())
+    drop_expired_after({});
+}
+
+/// A whole chain may expire at once, so the thread looks at its sockets after each slice.
+void position_monitor::drop_expired_after(const std::string& last_dropped) {
+  constexpr std::ptrdiff_t instruments_per_slice = 64;
+  const auto expired = core_.context.positions->expired();
+  const auto first = expired.upper_bound(last_dropped);
+  const auto end = std::ranges::next(first, instruments_per_slice, expired.end());
+  for (const auto& instrument : std::ranges::subrange{first, end}) {
+    report_expiry(core_.context, instrument, core_.context.exchange.ms(core_.now()));
+    core_.apply(orders::command::expired{instrument});
+  }
+  if (end != expired.end())
+    expiry_timer_ = core_.self.after({}, [this, last = *std::prev(end)] { drop_expired_after(last); });
 }
 
 void position_monitor::learn_found_trades() {
@@ -180,14 +191,11 @@ bool position_monitor::take(const order_news& news) {
 /// A node of a cluster begins without a baseline, and takes for it what the account holds beside our fills. That can be
 /// a liquidation which no node has heard of.
 void position_monitor::take_listing(const orders::listed_positions& all) {
-  auto& shared = *core_.context.positions;
-  const auto before = shared.rows();
-  shared.listed(key_of(core_), all, core_.now().steady);
+  const auto [before, rows] = core_.context.positions->listed(key_of(core_), all, core_.now().steady);
   const auto& instruments = core_.context.outside.instruments;
   const auto table = instruments ? instruments->table() : nullptr;
   const auto unwatched_since_ms = unwatched_times(core_.context, all.at_ms);
   auto held_before = std::exchange(held_since_, {});
-  const auto rows = shared.rows();
   for (const auto& row : rows) {
     held_since_.insert(held_before.extract(row.instrument));
     const bool is_new = !row.ours.is_zero() && held_since_.try_emplace(row.instrument, core_.now().steady).second;

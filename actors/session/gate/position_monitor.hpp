@@ -39,6 +39,7 @@ public:
 
 private:
   void note_baseline();
+  void drop_expired_after(const std::string& last_dropped);
 
   /// A time in which this connection has heard nothing.
   struct outage {
@@ -71,6 +72,7 @@ private:
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};
+  process::timer expiry_timer_;
 };
 
 } // namespace cafnode::session::gate
