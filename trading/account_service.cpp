@@ -156,7 +156,7 @@ risk::account_view account_service::view(const risk::account_query& query) {
     const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
     is_loading = is_loading || !report;
     each.report = report.value_or(risk::account_report{});
-    if (query.key.empty())
+    if (query.key.empty() && query.instrument.empty())
       each.wallet = compare_wallet(held, prices, each.name, each.report);
     add_closed_positions(each, held);
     add_liquidation_prices(made.keys, each);

@@ -108,6 +108,7 @@ struct account_query {
   std::string key{};                // only this key: `pools` of the view is empty, and all sums are the key's
   std::vector<std::string> pools{}; // empty: all
   std::string currency{};           // empty: the positions' quote currency; of several, the first of USD, USDT and USDC
+  std::string instrument{};         // only its positions, and no loss or wallet; empty: all
 };
 
 struct account_view {

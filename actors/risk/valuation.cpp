@@ -450,12 +450,13 @@ account_view value_holdings(const holdings& held, const account_query& query, co
     }
     for (const auto& [holder, size] : pool.sizes)
       if ((query.key.empty() || holder.second == query.key) &&
+          (query.instrument.empty() || holder.first == query.instrument) &&
           !(pool.ended.contains(holder.first) && values.is_past(pool, holder)))
         add_position(view, values, pool, holder, holder.second == query.key);
   }
   auto missing = values.unvalued();
   missing.insert(values.stale().begin(), values.stale().end());
-  auto limited = loss_limited_scopes(*held.rules);
+  auto limited = query.instrument.empty() ? loss_limited_scopes(*held.rules) : scope_currencies{};
   std::erase_if(limited, [&](const auto& scope) { return scope_in(view, held, query, scope.first) == nullptr; });
   for (const auto& [scope, lost] : losses_of(held, limited, rates, marks, now_ms)) {
     const auto& limits = held.rules->limits().at(scope);

@@ -208,19 +208,24 @@ std::optional<api_fault> why_no_position(const node_views& views, risk::command:
   return why_not_listed(views, {what.scope, what.instrument}, {what.pool});
 }
 
+/// The caller reads only sizes and dates, so any currency will do, and naming one saves the search for it.
+risk::account_view view_of_instrument(const node_views& views, const std::string& instrument) {
+  return views.risk->accounts().view({.currency = "USD", .instrument = instrument});
+}
+
 /// A booking's date can turn the trading day. Without a confirmed time it stays within the day that the books have.
-std::int64_t booking_ms(const node_views& views) {
+std::int64_t booking_ms(const node_views& views, const std::string& instrument) {
   const auto now = views.clock->now();
   if (const auto confirmed_ms = views.risk->accounts().confirmed_ms(now))
     return *confirmed_ms;
-  const auto day_start_ms = views.risk->accounts().view().day_start_ms;
+  const auto day_start_ms = view_of_instrument(views, instrument).day_start_ms;
   return std::clamp(base::to_unix_ms(now.wall), day_start_ms,
                     day_start_ms + std::chrono::milliseconds{std::chrono::days{1}}.count() - 1);
 }
 
 /// Sizes that look like a slip of the unit or the sign. Only the operator knows, so none is refused.
 std::vector<std::string> position_warnings(const node_views& views, const risk::command::set_position& what) {
-  auto all = risk::contradictions(views.risk->accounts().view(), what);
+  auto all = risk::contradictions(view_of_instrument(views, what.instrument), what);
   const auto size = what.size.to_string();
   if (const auto most = position_limit_of(views, *views.risk->rules(), what.scope, what.instrument);
       most && what.size.magnitude() > *most)
@@ -410,7 +415,7 @@ void post_position(api_call& call) {
   if (!read.value().has_was)
     what.was = counted_position(call.views, what);
   what.by += call.request.origin == net::http_origin::tcp ? " (with a token)" : " (at the node's socket)";
-  what.at_ms = booking_ms(call.views);
+  what.at_ms = booking_ms(call.views, what.instrument);
   const auto warnings = position_warnings(call.views, what);
   const auto respond = [what, warnings](const api::rule_change& change) {
     return api::to_json(api::position_change{.base = change,
