@@ -219,7 +219,7 @@ void add_scale(CLI::App& app, std::function<report()>& bench) {
   scale->add_option("--case", options->cases, "The cases to run; all by default")
       ->delimiter(',')
       ->check(CLI::IsMember(scale_options{}.cases));
-  scale->add_option("--part", options->parts, "The parts to run; all by default. Only the case chain has a takeover")
+  scale->add_option("--part", options->parts, "The parts to run; all by default. The case tenth has only trading")
       ->delimiter(',')
       ->check(CLI::IsMember(scale_options{}.parts));
   scale

@@ -147,6 +147,12 @@ std::map<std::string, double> chain_cluster::read_metric(std::size_t node, const
   return series;
 }
 
+std::size_t chain_cluster::count_positions() const {
+  const auto listed = bed_.ask(chain_home_name, "GET", "/api/v1/positions");
+  return static_cast<std::size_t>(std::ranges::count_if(
+      chaos::list_in(listed, "positions"), [](const auto& row) { return chaos::text_in(row, "ours") != "0"; }));
+}
+
 std::string chain_cluster::oldest_log_entry() const {
   const auto page = bed_.ask(chain_home_name, "GET", "/api/v1/log/changes?prefix=queue/pools/");
   require(!chaos::list_in(page, "changes").empty(), "the log has no entry of the pool");

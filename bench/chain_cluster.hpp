@@ -43,6 +43,9 @@ public:
   /// Each series of a metric at one node, by the text of its labels.
   [[nodiscard]] std::map<std::string, double> read_metric(std::size_t node, const std::string& name);
 
+  /// The instruments in which the home counts a position.
+  [[nodiscard]] std::size_t count_positions() const;
+
   /// Only a finished checkpoint changes it, since the entries before a checkpoint are then dropped.
   [[nodiscard]] std::string oldest_log_entry() const;
 

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 #include <set>
 
 namespace cafnode::bench {
@@ -21,6 +22,7 @@ constexpr std::size_t instruments_per_key = 25;
 constexpr auto settling_time = 2s; // for the work that follows a burst, such as the history's writes
 constexpr auto checkpoint_patience = 120s;
 constexpr auto restoring_patience = 35s; // a key's orders are restored only within 30 s
+constexpr auto expiry_patience = 150s;   // the positions are compared once a minute
 constexpr auto costed_requests = std::to_array<std::string_view>({"place", "edit", "edit_by_label", "fill", "cancel"});
 
 std::size_t keys_for(std::size_t instruments) {
@@ -54,6 +56,26 @@ double read_longest_step_ms(chain_cluster& cluster, std::size_t nodes) {
   for (std::size_t node = 0; node < nodes; ++node)
     longest = std::max(longest, cluster.read_metric(node, "caf_node_trading_longest_step_seconds").begin()->second);
   return 1000 * longest;
+}
+
+boost::json::array resting_orders(chain_cluster& cluster, const market_maker& maker) {
+  auto orders = cluster.ask_exchange("GET", "/orders?account=sim-key").as_array();
+  require(orders.size() == maker.quotes().size(),
+          fmt::format("{} of {} quotes rest", orders.size(), maker.quotes().size()));
+  return orders;
+}
+
+/// Another trader takes a tenth of each order, with as many fills under way as the market maker has requests.
+void fill_a_tenth(chain_cluster& cluster, market_maker& maker, const boost::json::array& orders) {
+  auto made = maker.fills();
+  for (const auto& order : orders) {
+    maker.serve_until("the fills are logged", [&] { return made - maker.fills() < market_maker::in_flight_max; });
+    cluster.ask_exchange("POST", "/market",
+                         fmt::format(R"({{"action":"fill","order_id":"{}","amount":0.{}}})",
+                                     chaos::text_in(order, "order_id"), order.at("amount").to_number<int>()));
+    ++made;
+  }
+  maker.serve_until("the fills are logged", [&] { return maker.fills() == made; });
 }
 
 /// One market maker from its first order until it holds only positions.
@@ -94,7 +116,7 @@ private:
     maker_.place();
     note_longest_step("the first orders");
     with_quotes_ = measure_idle("quotes");
-    fill(resting_orders());
+    fill_a_tenth(cluster_, maker_, resting_orders(cluster_, maker_));
     note_longest_step("the first fills");
     const auto books = cluster_.ask_exchange("GET", "/books?account=sim-key");
     require(books.as_array().size() == instruments_, "the account lacks a position in an instrument");
@@ -109,7 +131,7 @@ private:
     measure("place", [this] { maker_.place(); });
     measure("edit", [this] { maker_.edit(); });
     measure("edit_by_label", [this] { maker_.edit_by_label(); });
-    measure("fill", [this, orders = resting_orders()] { fill(orders); });
+    measure("fill", [this, orders = resting_orders(cluster_, maker_)] { fill_a_tenth(cluster_, maker_, orders); });
     measure("cancel", [this] { maker_.cancel_all(); });
     require(cluster_.ask_exchange("GET", "/orders?account=sim-key").as_array().empty(), "a cancel-all has left orders");
   }
@@ -130,26 +152,6 @@ private:
     const processor_use used{before, cluster_.read_processors()};
     note_longest_step(fmt::format("the rest with {}", held));
     return used;
-  }
-
-  boost::json::array resting_orders() {
-    auto orders = cluster_.ask_exchange("GET", "/orders?account=sim-key").as_array();
-    require(orders.size() == maker_.quotes().size(),
-            fmt::format("{} of {} quotes rest", orders.size(), maker_.quotes().size()));
-    return orders;
-  }
-
-  /// Another trader takes a tenth of each order, with as many fills under way as the market maker has requests.
-  void fill(const boost::json::array& orders) {
-    auto made = maker_.fills();
-    for (const auto& order : orders) {
-      maker_.serve_until("the fills are logged", [&] { return made - maker_.fills() < market_maker::in_flight_max; });
-      cluster_.ask_exchange("POST", "/market",
-                            fmt::format(R"({{"action":"fill","order_id":"{}","amount":0.{}}})",
-                                        chaos::text_in(order, "order_id"), order.at("amount").to_number<int>()));
-      ++made;
-    }
-    maker_.serve_until("the fills are logged", [&] { return maker_.fills() == made; });
   }
 
   /// Gives the number of orders and edits that it has sent.
@@ -304,6 +306,33 @@ void add_takeover(bench_case& chain, const scale_options& options) {
   chain.ratios.emplace_back("restored_ms", "restored");
 }
 
+/// Each option of the chain has both quotes and a position when all of them expire at one moment.
+void add_expiry(bench_case& chain, const scale_options& options) {
+  progress("expiry: the quotes are placed and filled");
+  chain_cluster cluster{options.instruments, unlimited_rate, options.folder};
+  auto maker = cluster.start_maker(keys_for(options.instruments));
+  maker.place();
+  fill_a_tenth(cluster, maker, resting_orders(cluster, maker));
+  require(cluster.count_positions() == options.instruments, "the pool lacks a position in an instrument");
+  const auto expires_at = base::clock::now() + 5s;
+  for (const auto& quote : maker.quotes() | std::views::filter(&maker_quote::buys)) {
+    maker.serve();
+    cluster.ask_exchange("POST", "/market",
+                         fmt::format(R"({{"action":"price","instrument":"{}","expires_in_ms":{}}})", quote.instrument,
+                                     std::max<std::int64_t>((expires_at - base::clock::now()) / 1ms, 0)));
+  }
+  double step_ms = 0;
+  for (auto held = options.instruments; held != 0;) {
+    require(base::clock::now() < expires_at + expiry_patience, "the nodes keep positions that have expired");
+    progress("positions dropped", options.instruments - held, options.instruments);
+    maker.serve_for(2s);
+    held = cluster.count_positions();
+    step_ms = std::max(step_ms, read_longest_step_ms(cluster, 3));
+  }
+  maker.serve_for(settling_time);
+  chain.ours.emplace_back("expiry_longest_step_ms", std::max(step_ms, read_longest_step_ms(cluster, 3)));
+}
+
 /// Adds the ratio of each request's cost, and the worst of them.
 void compare_costs(bench_case& chain, const figures& tenth) {
   figures peer;
@@ -345,6 +374,8 @@ report run_scale(const scale_options& options) {
     compare_costs(measured.cases.front(), measured.cases.back().ours);
   if (has(options.cases, "chain") && has(options.parts, "takeover"))
     add_takeover(measured.cases.front(), options);
+  if (has(options.cases, "chain") && has(options.parts, "expiry"))
+    add_expiry(measured.cases.front(), options);
   require(!measured.cases.empty(), "the case tenth has only the part trading");
   return measured;
 }
