@@ -69,13 +69,20 @@ async def a_chain_is_restored_and_swept_by_its_currency(binaries):
         await quote(nodes, bot, 2 * chain)
         await eventually("the log has the quotes",
                          lambda: len(nodes.ctl("order ls", survivor)["orders"]) == 2 * OPTIONS)
+        # A home that a busy host has kept silent for a moment leaves a quote to another node, where it stays.
+        at_home = sum(order["connection"] == "quotes-1" for order in nodes.ctl("order ls", survivor)["orders"])
+        expect(at_home > OPTIONS, f"the home has only {at_home} quotes")
         quoted, markers = {order["order_id"] for order in nodes.book()}, len(markers_of(nodes.market))
+
+        def has_all_again():
+            resting = {order["order_id"] for order in nodes.book()}
+            return len(resting) == 2 * OPTIONS and len(resting - quoted) >= at_home
+
         nodes.kill(home)
         began = time.monotonic()
         async with cafnode.Client([nodes.url(survivor)], "bot", secret, lease=30, session="one", timeout=30) as client:
             # One look-up for each quote would take 37 s.
-            await eventually("all quotes are placed again", lambda: len(
-                {order["order_id"] for order in nodes.book()} - quoted) == 2 * OPTIONS, 25)
+            await eventually("all quotes rest again", has_all_again, 25)
             # An ID that may have been used waits for the sweep. A marker in each instrument would take minutes.
             await client.place(chain[0], "buy", "0.1", "0.001", id="next")
         expect(time.monotonic() - began < 40, f"the takeover took {time.monotonic() - began:.0f} s")
