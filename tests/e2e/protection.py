@@ -107,8 +107,10 @@ def a_stop_that_a_person_cancels_is_an_alert(binaries: Path, _: object) -> None:
         buy_with_stop(rig, "maker", 10)
         rig.ctl("order cancel bid@maker")
         stop = market.ask("/orders")[0]
-        market.tell("POST", "/market", action="cancel", order_id=str(stop["order_id"]), instrument="BTCUSDT")
-        wait_for("the status names it", lambda: "has lost its stop stop@maker" in troubles(rig))
+        market.tell("POST", "/market", action="cancel", order_id=str(stop["order_id"]), instrument="BTCUSDT",
+                    reason="user_request")
+        wait_for("the status names it",
+                 lambda: "has lost its stop stop@maker, which was cancelled at the exchange" in troubles(rig))
         move(rig, 39_000)
         rig.ctl("order place orders sell 0.01 BTCUSDT --trigger-price 30000 --protective --key maker")
         wait_for("the alert is over", lambda: rig.events("protection_restored"))
