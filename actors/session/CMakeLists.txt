@@ -11,7 +11,7 @@ cafnode_module(session
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
     gate/edit_table.hpp gate/gate_core.hpp gate/in_flight_table.hpp gate/ledger_writer.hpp gate/outcomes.hpp
     gate/position_monitor.hpp gate/reconciler.hpp gate/request_check.hpp gate/risk_check.hpp cancel_while_down.hpp
-    cancels_committed.hpp exits_only.hpp relayed_cancel.hpp cancel_tries.hpp
+    cancels_committed.hpp exits_only.hpp relayed_cancel.hpp cancel_tries.hpp gate/list_reader.hpp
     asked_again.hpp board.hpp connection_place.hpp connection_seat.hpp connection_supervisor.hpp counting.hpp
     credit_pool.hpp depot.hpp dial_pace.hpp exchange_client.hpp fault_sampler.hpp from_config.hpp gap_model.hpp
     gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp instrument_check.hpp io_seats.hpp
@@ -46,7 +46,7 @@ cafnode_module(session
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
-    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp gate/reconciler_lists.cpp
+    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp gate/list_reader.cpp
     gate/early_news.cpp gate/risk_check.cpp gate/holder_check.cpp time_sharer.cpp account_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner

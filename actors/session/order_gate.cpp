@@ -152,7 +152,7 @@ caf::behavior order_gate::behave() {
       },
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
-        parts_->reconciler.finish_lists();
+        parts_->reconciler.lists().finish();
         parts_->core.can_cancel = false;
         drains_ = false;
         set_listening(parts_->core, false);

@@ -20,7 +20,7 @@ inline constexpr std::array mutants{
            "lives_but_over"},
     mutant{"orders_forgotten", "actors/orders/order_records.cpp", "does not read what an earlier process wrote down",
            "not_restored"},
-    mutant{"open_taken_for_cancelled", "actors/session/gate/reconciler_lists.cpp",
+    mutant{"open_taken_for_cancelled", "actors/session/gate/list_reader.cpp",
            "takes orders for cancelled with their connection while they are still open", "dead_but_lives"},
     mutant{"absent_by_one_answer", "actors/orders/errand.cpp",
            "takes an order that is not among the open ones for never placed", "two_at_once"},

@@ -3,7 +3,6 @@
 #include "actors/orders/checked_time.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
-#include "actors/orders/order_names.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -102,7 +101,7 @@ void reconciler::begin() {
   asked_.clear();
   legs_due_.clear();
   legs_asked_.clear();
-  long_lists_.clear();
+  lists_.forget();
   markers_.forget();
   unlogged_.forget();
   stream_.heard();
@@ -127,6 +126,7 @@ void reconciler::announce() {
     return;
   core_.is_reconciled = true;
   reconcile_summary summary;
+  doubted_before_.append_range(lists_.take_found());
   for (const auto number : doubted_before_) {
     const auto one = core_.book().find(number);
     if (!one || orders::is_in_doubt(*one))
@@ -139,7 +139,7 @@ void reconciler::announce() {
     ++count;
   }
   summary.in_doubt = core_.book().doubt_count();
-  summary.foreign = foreign_;
+  summary.foreign = lists_.foreign();
   doubted_before_.clear();
   process::tell(core_.self, core_.context.client, reconciled{summary});
 }
@@ -290,7 +290,7 @@ bool reconciler::take(const order_news& news) {
 
 void reconciler::answered(const orders::errand& asked, const order_news& news) {
   if (const auto* orders = std::get_if<venues::orders_listed>(&news.what))
-    return take_list(asked, *orders);
+    return lists_.take({.asked = asked, .orders = *orders, .arrived = core_.now()});
   orders::answer_worth worth;
   if (const auto* fills = std::get_if<venues::fills_listed>(&news.what)) {
     for (const auto& fill : fills->fills)
@@ -315,6 +315,14 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
     return core_.care.failed(asked, core_.book(), core_.now());
   }
   core_.care.answered(asked, worth, core_.book(), core_.now());
+  conclude_proven();
+}
+
+void reconciler::on_list_learned(const list_reader::answer& list) {
+  const auto& question = list.asked.what.ask;
+  if (auto* poll = question.kind == orders::question_kind::open_orders ? shared_poll() : nullptr)
+    poll->publish(core_.context.outside.logins.get(), std::make_shared<const venues::orders_listed>(list.orders));
+  core_.care.answered(list.asked, orders::worth_of(question, list.orders), core_.book(), list.arrived);
   conclude_proven();
 }
 
@@ -381,11 +389,9 @@ bool reconciler::check_stream() {
     return false;
   auto* poll = shared_poll();
   const auto* login = context.outside.logins.get();
-  const auto shared = poll != nullptr ? poll->newer_than(login, listed_ms_) : nullptr;
-  if (shared) {
-    learn_rows({}, *shared, begin_list({}, *shared), core_.now());
-    doubt_unlisted(*shared, core_.now());
-  }
+  const auto shared = poll != nullptr ? poll->newer_than(login, lists_.listed_ms()) : nullptr;
+  if (shared)
+    lists_.take_shared(*shared);
   const auto pause = context.config.traits.poll_every - poll_margin;
   if (!context.spending.can_spare(context.config.query_credits, at) ||
       (poll != nullptr && !poll->take_turn(login, at, pause)))

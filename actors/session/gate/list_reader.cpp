@@ -1,6 +1,6 @@
-// How the reconciler takes a list of orders from the exchange.
+#include "actors/session/gate/list_reader.hpp"
+
 #include "actors/orders/order_names.hpp"
-#include "actors/session/gate/reconciler.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -18,8 +18,8 @@ std::size_t rows_per_slice() {
   return CAFNODE_MAYBE("reconciler.short_slices") ? 1 : 128;
 }
 
-std::int64_t time_of(const venues::orders_listed& list, base::moment arrived) {
-  return list.exchange_ms != 0 ? list.exchange_ms : base::to_unix_ms(arrived.wall);
+std::int64_t time_of(const list_reader::answer& list) {
+  return list.orders.exchange_ms != 0 ? list.orders.exchange_ms : base::to_unix_ms(list.arrived.wall);
 }
 
 bool asks_for_open_orders(const orders::errand& asked) {
@@ -75,19 +75,37 @@ std::vector<std::size_t> possible_news(const orders::ledger& book, const venues:
 
 } // namespace
 
-void reconciler::take_list(const orders::errand& asked, const venues::orders_listed& orders) {
-  const auto arrived = core_.now();
-  auto rows = begin_list(asked, orders);
+void list_reader::take(const answer& list) {
+  auto rows = begin_list(list);
   if (rows.size() > rows_per_slice()) {
-    long_lists_.push_back({.asked = asked, .orders = orders, .rows = std::move(rows), .arrived = arrived});
+    long_lists_.push_back(
+        {.asked = list.asked, .orders = list.orders, .rows = std::move(rows), .arrived = list.arrived});
     return schedule_slice();
   }
-  learn_rows(asked, orders, rows, arrived);
-  end_list(asked, orders, arrived);
+  learn_rows(list, rows);
+  doubt_unlisted(list);
+  on_learned_(list);
+}
+
+void list_reader::take_shared(const venues::orders_listed& orders) {
+  const orders::errand for_open_orders{};
+  const answer list{.asked = for_open_orders, .orders = orders, .arrived = core_.now()};
+  learn_rows(list, begin_list(list));
+  doubt_unlisted(list);
+}
+
+void list_reader::finish() {
+  while (!long_lists_.empty())
+    learn_slice(long_lists_.front().rows.size());
+}
+
+void list_reader::forget() {
+  long_lists_.clear();
+  found_.clear();
 }
 
 /// A timer fires only after the thread has looked at its sockets.
-void reconciler::schedule_slice() {
+void list_reader::schedule_slice() {
   slice_timer_ = core_.self.after({}, [this] {
     if (long_lists_.empty())
       return;
@@ -99,36 +117,33 @@ void reconciler::schedule_slice() {
 }
 
 /// The end of a list has a step of its own, since it walks through all orders.
-void reconciler::learn_slice(std::size_t rows_max) {
-  auto& list = long_lists_.front();
-  if (const auto count = std::min(rows_max, list.rows.size() - list.learned); count != 0) {
-    learn_rows(list.asked, list.orders, std::span{list.rows}.subspan(list.learned, count), list.arrived);
-    list.learned += count;
+void list_reader::learn_slice(std::size_t rows_max) {
+  auto& oldest = long_lists_.front();
+  const answer list{.asked = oldest.asked, .orders = oldest.orders, .arrived = oldest.arrived};
+  if (const auto count = std::min(rows_max, oldest.rows.size() - oldest.learned); count != 0) {
+    learn_rows(list, std::span{oldest.rows}.subspan(oldest.learned, count));
+    oldest.learned += count;
   } else {
-    end_list(list.asked, list.orders, list.arrived);
+    doubt_unlisted(list);
+    on_learned_(list);
     long_lists_.pop_front();
   }
   in_flight_.settle_reported();
 }
 
-void reconciler::finish_lists() {
-  while (!long_lists_.empty())
-    learn_slice(long_lists_.front().rows.size());
-}
-
-std::vector<std::size_t> reconciler::begin_list(const orders::errand& asked, const venues::orders_listed& orders) {
-  const bool is_list = asks_for_open_orders(asked);
+std::vector<std::size_t> list_reader::begin_list(const answer& list) {
+  const bool is_list = asks_for_open_orders(list.asked);
   foreign_ = is_list ? 0 : foreign_;
-  listed_ms_ = is_list ? orders.exchange_ms : listed_ms_;
-  return possible_news(core_.book(), orders, is_list && core_.is_reconciled);
+  listed_ms_ = is_list ? list.orders.exchange_ms : listed_ms_;
+  return possible_news(core_.book(), list.orders, is_list && core_.is_reconciled);
 }
 
-void reconciler::learn_rows(const orders::errand& asked, const venues::orders_listed& orders,
-                            std::span<const std::size_t> rows, base::moment arrived) {
+void list_reader::learn_rows(const answer& list, std::span<const std::size_t> rows) {
+  const auto& asked = list.asked;
   const bool is_list = asks_for_open_orders(asked);
-  const auto asked_ms = time_of(orders, arrived);
+  const auto asked_ms = time_of(list);
   for (const auto row : rows) {
-    auto report = orders.orders[row];
+    auto report = list.orders.orders[row];
     if ((report.lacks & venues::field_label) != 0 && !is_list &&
         asked.what.ask.kind != orders::question_kind::closed_orders)
       report.label = asked.what.label; // it is the answer to that one
@@ -143,27 +158,18 @@ void reconciler::learn_rows(const orders::errand& asked, const venues::orders_li
     if (is_news && was_due)
       stream_.learned_otherwise(report.label, core_.now().steady);
     if (is_news && was_unknown && !report.label.empty()) // an earlier run left it: it counts as adopted
-      doubted_before_.push_back(core_.book().number_of(report.label));
+      found_.push_back(core_.book().number_of(report.label));
     const auto& name = report.label.empty() ? report.order_id : report.label;
     foreign_ += is_list && orders::number_at_exchange(core_.book(), name) == 0 ? 1 : 0;
   }
 }
 
-void reconciler::end_list(const orders::errand& asked, const venues::orders_listed& orders, base::moment arrived) {
-  if (asks_for_open_orders(asked)) {
-    doubt_unlisted(orders, arrived);
-    if (auto* poll = shared_poll())
-      poll->publish(core_.context.outside.logins.get(), std::make_shared<const venues::orders_listed>(orders));
-  }
-  core_.care.answered(asked, orders::worth_of(asked.what.ask, orders), core_.book(), arrived);
-  conclude_proven();
-}
-
 /// What is known as open and is not in the list may be over, if it was there long enough to be listed.
-void reconciler::doubt_unlisted(const venues::orders_listed& orders, base::moment arrived) {
-  if (!core_.is_reconciled || orders.unreadable != 0)
+void list_reader::doubt_unlisted(const answer& list) {
+  const auto& orders = list.orders;
+  if (!asks_for_open_orders(list.asked) || !core_.is_reconciled || orders.unreadable != 0)
     return;
-  const auto settled_before_ms = time_of(orders, arrived) - core_.context.config.care.proof.lag_max_ms;
+  const auto settled_before_ms = time_of(list) - core_.context.config.care.proof.lag_max_ms;
   resting_orders open(orders.orders.size());
   for (const auto& listed : orders.orders)
     open.emplace(listed.order_id, &listed);
