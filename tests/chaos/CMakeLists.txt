@@ -149,6 +149,10 @@ set_tests_properties(unsent_comparison_is_repeated PROPERTIES LABELS chaos TIMEO
 add_test(NAME account_mutants COMMAND caf-chaos accounts --mutants)
 # A restored backup, and disks that were all put back.
 add_test(NAME some_restores COMMAND caf-chaos protection --first 5 --seeds 6)
+foreach(seed IN ITEMS 12431035 12431105)
+  add_test(NAME lost_exit_grows_no_further_${seed} COMMAND caf-chaos pools --first ${seed} --seeds 1)
+  set_tests_properties(lost_exit_grows_no_further_${seed} PROPERTIES LABELS chaos TIMEOUT 600)
+endforeach()
 add_test(NAME key_closes_during_sweep COMMAND caf-chaos protection --venue binance --first 9164 --seeds 1)
 set_tests_properties(some_restores key_closes_during_sweep PROPERTIES LABELS chaos TIMEOUT 600)
 add_test(NAME idle_connection_searches_after_a_copy COMMAND caf-chaos protection --first 105 --seeds 1)

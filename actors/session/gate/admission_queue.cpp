@@ -467,7 +467,7 @@ void admission_queue::serve() {
   wake_by(expires_);
 }
 
-/// The edit of a lost order is not refused: whenever the order is placed again, it must be with the newest terms.
+/// The edit of a lost order does not expire: whenever the order is placed again, it must be with the newest terms.
 void admission_queue::expire_edit(std::uint64_t intent) {
   const auto* one = core_.find_live(intent);
   const bool is_lost = one != nullptr && orders::wants_again(*one);
@@ -481,6 +481,8 @@ void admission_queue::expire_edit(std::uint64_t intent) {
                        : edits_in_line_.contains(intent) ? refusal_for(gate_verdict::over_rate)
                                                          : refusal_of(refusal_reason::order_in_doubt, in_doubt));
   }
+  if (const auto too_large = risk_.check_growth(*one, edit))
+    return edit.answer(refusal_for(*too_large));
   core_.apply(edit.amending(*one));
   auto answer = outcome_of(core_.book(), intent, {}, outcome::in_doubt);
   answer.reason = refusal_reason::not_live;

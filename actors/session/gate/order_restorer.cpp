@@ -141,7 +141,7 @@ void order_restorer::place_lost() {
       doubt_next_attempt(*task, at);
       continue;
     }
-    const auto* edit = edits_.find(task->intent);
+    const auto* edit = lost != nullptr ? allowed_edit(*lost) : nullptr;
     auto request = lost != nullptr ? std::optional{risk_.restoring(*lost)} : std::nullopt;
     if (request && edit != nullptr)
       request->terms = risk_.editing(*lost, *edit).terms;
@@ -162,6 +162,16 @@ void order_restorer::place_lost() {
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
     place_again(std::move(*task), at);
   }
+}
+
+/// An edit that asks for too much is refused, and the order is placed again with the terms that it had.
+const waiting_edit* order_restorer::allowed_edit(const orders::intent& lost) {
+  const auto* edit = edits_.find(lost.number);
+  const auto too_large = edit != nullptr ? risk_.check_growth(lost, *edit) : std::nullopt;
+  if (!too_large)
+    return edit;
+  edits_.refuse(lost.number, refusal_for(*too_large));
+  return nullptr;
 }
 
 void order_restorer::doubt_next_attempt(const orders::errand& task, const base::moment& at) {

@@ -19,6 +19,7 @@ public:
 
 private:
   void refuse_restore(const orders::errand& task, const risk::risk_refusal& why, waiting_edit edit);
+  [[nodiscard]] const waiting_edit* allowed_edit(const orders::intent& lost);
   void doubt_next_attempt(const orders::errand& task, const base::moment& at);
   void place_again(orders::errand task, const base::moment& at);
   [[nodiscard]] std::optional<waiting_edit> amend(std::uint64_t intent);

@@ -178,6 +178,15 @@ risk_check::preview risk_check::look(risk::checked_request request, bool is_youn
   return {std::move(refused), may_wait};
 }
 
+risk::verdict risk_check::check_growth(const orders::intent& lost, const waiting_edit& edit) const {
+  auto request = editing(lost, edit);
+  const auto& board = core_.context.outside.risk;
+  if (!board || request.growth.is_zero())
+    return std::nullopt;
+  const auto held_back = hold_to_holder(*board->rules(), request, false);
+  return held_back ? held_back->refusal : std::nullopt;
+}
+
 risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead) const {
   auto& request = seen.request;
   const auto& context = core_.context;

@@ -43,6 +43,9 @@ public:
   /// Before any budget is taken. Counts nothing. It cuts a new exit to what its holder has. A request that `is_young`
   /// may wait for a fill that its user knows of already.
   [[nodiscard]] preview look(risk::checked_request request, bool is_young = false) const;
+  /// For the edit of a lost order. Its terms become those of the restoration, which counts as no growth, so a larger
+  /// amount is held to its holder before that.
+  [[nodiscard]] risk::verdict check_growth(const orders::intent& lost, const waiting_edit& edit) const;
   /// Right before the request is written down. What `look` has checked in this turn is checked again only if the rules
   /// have changed.
   [[nodiscard]] clearance clear(preview& seen, bool may_go_ahead = false) const;
