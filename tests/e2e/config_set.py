@@ -118,7 +118,7 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
     expect("supervisors.cluster.intensity would change too" in said, said)
 
     nodes.config("rollback", 0)
-    undo = nodes.config("set", "log.level=warn").rpartition("cafctl ")[2].split()
+    undo = nodes.config("set", "log.level=warn").rpartition("cafctl ")[2].splitlines()[0].split()
     nodes.config("set", "drain_timeout=7s")
     code, said = nodes.ask(TOKYO, *undo)
     expect(code != 0 and "(set drain_timeout)" in said, f"{undo} has taken a later change with it: {said}")
